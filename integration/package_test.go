@@ -60,7 +60,7 @@ func TestPackages(t *testing.T) {
 		t.Fatal(err)
 	}
 	runIn(t, "/", nil, at("usr/bin/sipedge"), "check", "--config", checked)
-	if out := runIn(t, "/", nil, at("usr/bin/cutoverctl"), "manual", "first-call"); !strings.HasPrefix(out, "# A first call") {
+	if out := runIn(t, "/", nil, at("usr/bin/cutoverctl"), "manual", "first-call"); !strings.HasPrefix(out, "A first call") {
 		t.Errorf("the manual begins with\n%.200s", out)
 	}
 	if out := runIn(t, "/", nil, at("usr/bin/sipedge"), "version"); !strings.HasPrefix(out, "sipedge 1.0.0 ") || !strings.Contains(out, "\ncommit ") {

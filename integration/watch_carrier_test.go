@@ -119,6 +119,9 @@ func (p *party) get(edge int, path string) []byte {
 	defer res.Body.Close()
 	text, err := io.ReadAll(res.Body)
 	must(p.t, err)
+	if res.StatusCode != http.StatusOK {
+		p.t.Fatalf("GET %s: %s\n%s", path, res.Status, text)
+	}
 	return text
 }
 

@@ -108,14 +108,15 @@ func readAll(name string) string {
 	return string(b)
 }
 
-// Until waits until ok says yes; it fails the test after d.
+// Until waits until ok says yes; it fails the test after d. It asks less often the longer it waits:
+// an admin listener refuses those who go on asking more than 50 times a second.
 func Until(t testing.TB, d time.Duration, what string, ok func() bool) {
 	t.Helper()
-	for end := time.Now().Add(d); ; time.Sleep(10 * time.Millisecond) {
+	for began := time.Now(); ; time.Sleep(min(10*time.Millisecond+time.Since(began)/10, 100*time.Millisecond)) {
 		if ok() {
 			return
 		}
-		if time.Now().After(end) {
+		if time.Since(began) > d {
 			t.Fatalf("lab: waited %v for %s", d, what)
 		}
 	}
