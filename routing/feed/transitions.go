@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"strings"
+	"sync"
 
 	"github.com/speakops/sipedge/routing"
 )
@@ -18,8 +19,8 @@ var kinds = [...]routing.NumberType{routing.Local, routing.TollFree, routing.Num
 // reach is, for each state that can be asked for, the states that may precede
 // it, as ",a,b,". By hand nothing is armed; orders do, on the papers they have.
 var (
-	reach        = reached("")
-	reachOfOrder = reached("of the order")
+	reach        = sync.OnceValue(func() map[string][len(kinds)]string { return reached("") })
+	reachOfOrder = sync.OnceValue(func() map[string][len(kinds)]string { return reached("of the order") })
 )
 
 func reached(foc string) map[string][len(kinds)]string {
@@ -52,9 +53,9 @@ func everyState(yield func(routing.PortingState) bool) {
 
 func (c *change) predecessors() [len(kinds)]string {
 	if c.verb == "settle" {
-		return reachOfOrder[c.state]
+		return reachOfOrder()[c.state]
 	}
-	return reach[c.state]
+	return reach()[c.state]
 }
 
 // TransitionError refuses a step of porting_state that no port can take.
