@@ -23,6 +23,9 @@ func TestInitWritesAWholeFolderOrNothing(t *testing.T) {
 	if code != exitOK || errs != "" || !strings.Contains(out, "  sipedge serve --config '"+one+"'/edge.yaml\n") {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
+	if yamls, _ := filepath.Glob(filepath.Join(one, "*.yaml")); len(yamls) != 3 {
+		t.Errorf("want the files of edge, cutoverctl and order, and no parts of the chart: %v", yamls)
+	}
 	if code, _, errs := call(t, "init", one); code != exitConfig || !strings.Contains(errs, "is there already") {
 		t.Errorf("%d %s", code, errs)
 	}
