@@ -22,6 +22,7 @@ type conn struct {
 	opened bool // by us
 	key    peerKey
 	names  []string
+	out    outbox
 
 	older, newer *conn // neighbours among the connections of one host; guarded by connTable.mu
 	calls        int   // that came or went over it; guarded by connTable.mu
@@ -44,6 +45,7 @@ func (c *conn) serve() {
 	err := c.read()
 	c.end(err)
 	c.l.conns.remove(c)
+	c.out.flush()
 	c.flush(err == errAnswered)
 	c.nc.Close()
 	c.lost()
@@ -139,8 +141,12 @@ func (c *conn) read() error {
 // take delivers what is whole; took says that a message was. An error means
 // that the stream cannot be followed any more.
 func (c *conn) take(buf *frame.Buffer, k *clock) (took bool, err error) {
-	for {
-		it := buf.Next()
+	it := buf.Next()
+	if it.Kind != frame.More && buf.Partial() { // more than one message has come
+		c.l.batch.begin()
+		defer c.l.batch.end()
+	}
+	for ; ; it = buf.Next() {
 		switch it.Kind {
 		case frame.More:
 			return took, nil

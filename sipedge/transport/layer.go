@@ -28,6 +28,7 @@ type Layer struct {
 	pool    sync.Pool // *message.Message for connections
 
 	conns connTable
+	batch batch
 }
 
 // port is one bound listener: sockets for UDP, a net.Listener for the rest.
@@ -124,7 +125,8 @@ func (l *Layer) KernelDrops(listener int) uint64 {
 
 // Send sends one message on a flow; it never blocks. b is not kept. A datagram
 // the kernel does not take is its error (EMSGSIZE when too long for UDP), a full
-// queue ErrFull; a connection that is gone is ErrGone.
+// queue ErrFull; a connection that is gone is ErrGone. Under load a datagram may leave
+// later, together with others; then Options.Unsent gets its error.
 func (l *Layer) Send(f Flow, b []byte) error {
 	var err error
 	if f.Proto == UDP {
@@ -154,11 +156,13 @@ func (l *Layer) sendDatagram(f Flow, b []byte) error {
 		return fmt.Errorf("transport: listener %d is no UDP socket", f.Listener)
 	}
 	sockets := l.ports[f.Listener].sockets
-	s := sockets[0]
+	var err error
 	if n := len(sockets); n > 1 {
-		s = sockets[int(f.Peer.Port())%n]
+		// Their readers are there to work at once, and would wait for each other at an outbox.
+		err = sockets[int(f.Peer.Port())%n].sendNow(b, f.Peer)
+	} else {
+		err = sockets[0].send(b, f.Peer)
 	}
-	err := s.send(b, f.Peer)
 	if err != nil {
 		l.counters.SendErrors.Add(1)
 		if errors.Is(err, net.ErrClosed) {

@@ -34,6 +34,9 @@ func (o Options) withDefaults() Options {
 	if o.Unproven == nil {
 		o.Unproven = func(Flow, error) {}
 	}
+	if o.Unsent == nil {
+		o.Unsent = func(Flow, error) {}
+	}
 	if o.Dropped == nil {
 		o.Dropped = func(Flow, gate.Reason) {}
 	}

@@ -4,7 +4,7 @@
 // (on bytes, before parsing), is framed and parsed, and is handed to the Sink on
 // the reader's own goroutine, in the order of arrival on that socket. What goes
 // out never blocks the caller: a datagram is sent at once, a connection has a
-// bounded queue and a writer.
+// bounded queue and a writer. What messages cause that arrived together leaves together.
 package transport
 
 import (
@@ -99,6 +99,7 @@ type Options struct {
 	Handshake      func(f Flow) bool                        // asked before a TLS handshake with a peer whose address says nothing; false hangs up (always true)
 	Unproven       func(f Flow, why error)                  // told of each TLS handshake with a peer that failed (nobody)
 	Dropped        func(f Flow, why gate.Reason)            // told of each message of a known source that the gate drops, keep-alives excepted (nobody)
+	Unsent         func(f Flow, why error)                  // told of each datagram that failed after Send had taken it; it must not send (nobody)
 	Logf           func(level int, msg string, args ...any) // level is a slog.Level, args are its key-value pairs (discarded)
 }
 

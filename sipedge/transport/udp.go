@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
+	"sync/atomic"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/message"
@@ -22,6 +23,9 @@ type socket struct {
 	msg      message.Message
 	kernel   *kernelSocket  // the kernel's sockets on Linux, else nil and
 	pc       net.PacketConn // package net's, or a test's
+
+	out    outbox
+	failed atomic.Pointer[time.Time] // when the kernel last refused a datagram
 }
 
 // addrPorts is what a PacketConn offers that spares an allocation per address.
@@ -50,6 +54,7 @@ func newSocket(l *Layer, listener uint8, pc net.PacketConn) (*socket, error) {
 
 func (s *socket) close() {
 	if s.kernel != nil {
+		s.out.flush()
 		s.kernel.close()
 		return
 	}
@@ -91,7 +96,7 @@ func (s *socket) read() {
 // readSome reads until an error. It returns nil when the Layer closes.
 func (s *socket) readSome() error {
 	if s.kernel != nil {
-		return s.kernel.read(func(b []byte, from netip.AddrPort, stamp int64) {
+		return s.kernel.read(&s.l.batch, func(b []byte, from netip.AddrPort, stamp int64) {
 			s.l.datagram(&s.msg, s.listener, b, from, stamp)
 		})
 	}
@@ -115,10 +120,22 @@ func (s *socket) readSome() error {
 	return nil
 }
 
-// send gives one datagram to the kernel, which takes it at once or not at all.
+// send sends one datagram, with the batch that is under way or else at once.
 func (s *socket) send(b []byte, to netip.AddrPort) error {
+	if s.kernel != nil && s.out.add(&s.l.batch, s, b, to) {
+		return nil
+	}
+	return s.sendNow(b, to)
+}
+
+// sendNow gives one datagram to the kernel, which takes it at once or not at all.
+func (s *socket) sendNow(b []byte, to netip.AddrPort) error {
 	if s.kernel != nil {
-		return s.kernel.send(b, to)
+		err := s.kernel.send(b, to)
+		if err != nil {
+			s.failed.Store(new(time.Now()))
+		}
+		return err
 	}
 	if c, ok := s.pc.(addrPorts); ok {
 		_, err := c.WriteToUDPAddrPort(b, to)

@@ -40,6 +40,12 @@ type kernelSocket struct {
 	names [batchSize]rawudp.Name
 	bufs  []byte
 	ctls  [batchSize]control
+
+	out struct { // of sendMany; an INVITE causes two datagrams
+		msgs  [2 * batchSize]mmsghdr
+		iovs  [2 * batchSize]unix.Iovec
+		names [2 * batchSize]rawudp.Name
+	}
 }
 
 // control receives the one control message that is asked for: when the kernel
@@ -49,7 +55,7 @@ type control struct {
 	time unix.Timespec
 }
 
-// mmsghdr is struct mmsghdr of recvmmsg(2).
+// mmsghdr is struct mmsghdr of recvmmsg(2) and sendmmsg(2).
 type mmsghdr struct {
 	hdr unix.Msghdr
 	len uint32
@@ -133,7 +139,7 @@ func sharePort(rc syscall.RawConn) (err error) {
 }
 
 // read hands datagrams over until an error, net.ErrClosed when it is closed.
-func (k *kernelSocket) read(take func(b []byte, from netip.AddrPort, stamp int64)) error {
+func (k *kernelSocket) read(together *batch, take func(b []byte, from netip.AddrPort, stamp int64)) error {
 	if !k.enter() {
 		return net.ErrClosed
 	}
@@ -147,11 +153,17 @@ func (k *kernelSocket) read(take func(b []byte, from netip.AddrPort, stamp int64
 		default:
 			return errno
 		}
+		if n > 1 {
+			together.begin()
+		}
 		for i := range n {
 			take(k.bufs[i*maxUDP:][:k.msgs[i].len:maxUDP], rawudp.Get(&k.names[i]), k.stamp(i))
 			if k.closed.Load() {
 				break
 			}
+		}
+		if n > 1 {
+			together.end()
 		}
 	}
 	return net.ErrClosed
@@ -201,15 +213,41 @@ func (k *kernelSocket) send(b []byte, to netip.AddrPort) error {
 	return rawudp.Send(k.fd, b, &name, size)
 }
 
+// sendMany gives the first of these datagrams to the kernel by one system call, and says how many
+// it has taken. Only one goroutine calls it at a time.
+func (k *kernelSocket) sendMany(bytes []byte, messages []outgoing) int {
+	out, n := &k.out, 0
+	for _, m := range messages[:min(len(messages), len(out.msgs))] {
+		size := rawudp.Put(&out.names[n], m.to, k.six)
+		if size == 0 {
+			break
+		}
+		out.iovs[n] = unix.Iovec{Base: unsafe.SliceData(bytes), Len: uint64(m.size)}
+		out.msgs[n].hdr = unix.Msghdr{Name: (*byte)(unsafe.Pointer(&out.names[n])), Namelen: uint32(size), Iov: &out.iovs[n], Iovlen: 1}
+		bytes = bytes[m.size:]
+		n++
+	}
+	if !k.enter() {
+		return 0
+	}
+	defer k.leave()
+	sent, _, errno := syscall.RawSyscall6(unix.SYS_SENDMMSG, uintptr(k.fd), uintptr(unsafe.Pointer(&out.msgs[0])), uintptr(n), unix.MSG_DONTWAIT, 0, 0)
+	if errno != 0 {
+		return 0
+	}
+	return int(sent)
+}
+
 // enter keeps the descriptor from being closed, and given to another file, under
 // a system call.
 func (k *kernelSocket) enter() bool {
-	k.refs.Add(1)
-	if k.closed.Load() {
-		k.leave()
-		return false
+	// A count of zero must stay zero, or leave would close the descriptor a second time.
+	for refs := k.refs.Load(); refs > 0 && !k.closed.Load(); refs = k.refs.Load() {
+		if k.refs.CompareAndSwap(refs, refs+1) {
+			return true
+		}
 	}
-	return true
+	return false
 }
 
 func (k *kernelSocket) leave() {

@@ -75,7 +75,7 @@ func (w *wire) Write(b []byte) (int, error) {
 // send sends b, or queues a copy of what does not leave at once.
 func (c *conn) send(b []byte) error {
 	into, err := c.admits(b)
-	if err != nil || into == nil {
+	if err != nil || into == nil || c.out.add(&c.l.batch, c, b, c.flow.Peer) {
 		return err
 	}
 	if _, err := into.Write(b); err != nil {
@@ -84,9 +84,17 @@ func (c *conn) send(b []byte) error {
 	return nil
 }
 
+// gathers implements outlet.
+func (c *conn) gathers() bool { return true }
+
+// sendAll implements outlet. Messages are gathered only once into is set, and it never changes then.
+func (c *conn) sendAll(bytes []byte, _ []outgoing) {
+	_, _ = c.into.Write(bytes) // it fails when the connection has ended, which Sink.Lost tells
+}
+
 // admits says where b goes; nowhere, and it waits, while the connection is not
 // made. The bound is checked here, since TLS cannot take a record back: several
-// senders at once may exceed it by a message each.
+// senders at once may exceed it by a message each, and a batch by an outbox.
 func (c *conn) admits(b []byte) (into io.Writer, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
