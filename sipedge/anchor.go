@@ -157,7 +157,7 @@ func (as *anchors) begin(inv *invite, ev call.Event) call.Event {
 // can be carried.
 func (as *anchors) reserve(inv *invite, callee netip.Addr) (err error) {
 	if inv.media, err = as.open(inv.id, inv.trunk, inv.source.Addr(), callee); err == nil {
-		_, err = as.offer(inv.media, quality.Caller, inv.original(), false)
+		_, err = as.offer(inv.media, quality.Caller, inv.request, false)
 	}
 	if err == nil && inv.media.session.Silent(quality.Caller) {
 		err = media.ErrSilent

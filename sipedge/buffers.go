@@ -1,5 +1,7 @@
 package sipedge
 
+import "github.com/speakops/sipedge/sipedge/message"
+
 // Buffers hold one message each while a transaction may need it again.
 const (
 	bufferSize = 2048
@@ -7,7 +9,10 @@ const (
 )
 
 // bufferPool is a shard's free buffers.
-type bufferPool struct{ list [][]byte }
+type bufferPool struct {
+	list     [][]byte
+	messages []*message.Message
+}
 
 // hold copies b into a buffer.
 func (p *bufferPool) hold(b []byte) []byte {
@@ -33,4 +38,22 @@ func (p *bufferPool) keep(buf, b []byte) []byte {
 	}
 	p.free(buf)
 	return p.hold(b)
+}
+
+// holdMessage copies a parsed message, which costs a tenth of parsing it again.
+func (p *bufferPool) holdMessage(m *message.Message) (kept *message.Message) {
+	if n := len(p.messages); n > 0 {
+		kept, p.messages = p.messages[n-1], p.messages[:n-1]
+	} else {
+		kept = new(message.Message)
+	}
+	m.CopyTo(kept)
+	return kept
+}
+
+// freeMessage gives a copy back; m may be nil.
+func (p *bufferPool) freeMessage(m *message.Message) {
+	if m != nil && cap(m.Raw) <= bufferSize && len(p.messages) < maxBuffers {
+		p.messages = append(p.messages, m)
+	}
 }

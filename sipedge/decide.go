@@ -101,7 +101,7 @@ func (inv *invite) record() {
 		return
 	}
 	inv.recorded = true
-	m, now := inv.original(), inv.shard.ladder.at
+	m, now := inv.request, inv.shard.ladder.at
 	inv.sipCallID, inv.branch, inv.callKey = m.CallID, m.Via.Branch, inv.trunk.Profile.MergeValue(m)
 	if inv.asked.To == 0 {
 		inv.dialled = m.Target.User

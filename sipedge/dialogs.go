@@ -111,7 +111,7 @@ func (ds *dialogTable) remember(d *dialog, until call.Instant) {
 // addEnds adds to the record of a dialog what a BYE of ours to either end takes, and the
 // places in limits that the call holds.
 func addEnds(r *records.Dialog, inv *invite, l *leg, m *message.Message) {
-	top, o := inv.topology, inv.original()
+	top, o := inv.topology, inv.request
 	r.From, r.To, r.Expires = m.Value(message.KFrom), m.Value(message.KTo), inv.answered.Add(top.maxDuration)
 	r.Caller = records.End{
 		Tag: m.FromTag, Contact: contactURI(o), CSeq: m.CSeq, Routes: joinValues(o, message.KRecordRoute, false),
@@ -271,7 +271,7 @@ func (ds *dialogTable) noteTarget(inv *invite, m *message.Message) {
 	if r.Decode(d.record) != nil {
 		return
 	}
-	request, response := contactURI(inv.original()), contactURI(m)
+	request, response := contactURI(inv.request), contactURI(m)
 	from, to := &r.Caller, &r.Callee
 	if inv.reinvite.token.Direction == token.ToCaller {
 		from, to = to, from

@@ -19,9 +19,9 @@ type invite struct {
 	topology *topology
 	trunk    *trunk // nil for a re-INVITE of the callee
 
-	raw      []byte // the INVITE as it came
-	kept     []byte // the best final response so far
-	reason   []byte // Reason header of the caller's CANCEL
+	request  *message.Message // the INVITE as it came, until the call is finished
+	kept     []byte           // the best final response so far
+	reason   []byte           // Reason header of the caller's CANCEL
 	loop     rewrite.Loop
 	sips     bool
 	legs     []leg
@@ -89,10 +89,10 @@ func (inv *invite) shrink() {
 		s.buffers.free(l.token)
 		*l = leg{}
 	}
-	s.buffers.free(inv.raw)
+	s.buffers.freeMessage(inv.request)
 	s.buffers.free(inv.kept)
 	s.buffers.free(inv.reason)
-	inv.raw, inv.kept, inv.reason = nil, nil, nil
+	inv.request, inv.kept, inv.reason = nil, nil, nil
 	inv.release()
 }
 
@@ -241,13 +241,4 @@ func (inv *invite) complete(now call.Instant) {
 	key, t := inv.key, completedTx{id: inv.txID, answered: inv.call.Ending() == call.Answered}
 	s.txs.drop(inv)
 	s.txs.completed.remember(key, t, now)
-}
-
-// original re-reads the INVITE as it came; the view lives until spare is used again.
-func (inv *invite) original() *message.Message {
-	s := inv.shard
-	if err := s.spare.Parse(inv.raw); err != nil {
-		panic("sipedge: an INVITE that was read once cannot be read again: " + err.Error())
-	}
-	return &s.spare
 }

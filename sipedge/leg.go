@@ -66,7 +66,7 @@ func (inv *invite) attempt(ef call.Effect, now call.Instant) {
 	if inv.route.Authority != inv.decision.Authority {
 		inv.noteCrossing()
 	}
-	m := inv.original()
+	m := inv.request
 	if l.wantsTCP(now) {
 		l.tcpFirst = true // before it is sent: the connection may be gone by then
 		over := p.target
@@ -189,7 +189,7 @@ func (l *leg) fail() {
 	if l.tcpFirst && inv.call.State() == call.Proceeding {
 		l.tcpFirst = false
 		s.edge.bigTCP.fail(l.addr, s.edge.now())
-		if l.open(inv.original(), l.target()) {
+		if l.open(inv.request, l.target()) {
 			return
 		}
 	}

@@ -75,7 +75,7 @@ func (s *shard) beginCall(f transport.Flow, m *message.Message, top *topology, t
 	inv.id, inv.trunkID = s.edge.newCallID(), t.id
 	inv.forCall, inv.fromTrunk, inv.actor = inv.id, t, t.actor
 	inv.transport, inv.listener = f.Proto.String(), top.listeners[f.Listener].name
-	inv.raw = s.buffers.hold(m.Raw)
+	inv.request = s.buffers.holdMessage(m)
 	inv.arrived = s.edge.wall(now)
 	inv.tcpUntil = call.Never
 	inv.sips = isScheme(m, "sips")

@@ -20,7 +20,7 @@ func (d *dialogRouter) forwardReinvite(f transport.Flow, m *message.Message, top
 	inv.topology, inv.trunk, inv.source, inv.viaPort = top, p.trunk, f.Peer, m.Via.Port
 	inv.id, inv.forCall, inv.tcpUntil = p.Token.Call, p.Token.Call, call.Never
 	inv.fromTrunk = p.fromTrunk()
-	inv.raw = d.shard.buffers.hold(m.Raw)
+	inv.request = d.shard.buffers.holdMessage(m)
 	inv.arrived = d.shard.edge.wall(now)
 	inv.loop = d.shard.rewrite.Loop(&top.border, m)
 	inv.call.Begin(now, f.Proto != transport.UDP, 0)
@@ -55,7 +55,7 @@ func (inv reinvite) relay(m *message.Message, code int) {
 		return
 	}
 	body := s.media.back(inv.id, inv.reinvite.token.Direction, inv.trunk, inv.legs[0].flow, m)
-	to := rewrite.RequestContext{Trunk: inv.trunk.written(), Trusted: inv.reinvite.token.Flags&flagTrusted != 0, Source: inv.source, Raw: inv.raw, Sent: inv.legs[0].sent}
+	to := rewrite.RequestContext{Trunk: inv.trunk.written(), Trusted: inv.reinvite.token.Flags&flagTrusted != 0, Source: inv.source, Raw: inv.request.Raw, Sent: inv.legs[0].sent}
 	if inv.reinvite.token.Direction == token.ToCaller {
 		s.out = s.rewrite.ToCallee(s.border(), &to, m, body, s.out[:0])
 	} else {

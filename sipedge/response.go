@@ -102,7 +102,7 @@ func (inv *invite) relay(ef call.Effect, m *message.Message, now call.Instant) {
 // finish sends the final non-2xx response of the call.
 func (inv *invite) finish(ef call.Effect, now call.Instant) {
 	s := inv.shard
-	m := inv.original()
+	m := inv.request
 	if inv.reinvite.on {
 		reinvite{inv}.finish(m, ef)
 		return
@@ -162,9 +162,9 @@ func (inv *invite) failed(ending call.Ending, cause int, now call.Instant) {
 // its ACK and for strays: a flood of failing calls lives on little.
 func (inv *invite) forgetRequest() {
 	s := inv.shard
-	s.buffers.free(inv.raw)
+	s.buffers.freeMessage(inv.request)
 	s.buffers.free(inv.kept)
-	inv.raw, inv.kept = nil, nil
+	inv.request, inv.kept = nil, nil
 }
 
 // relayKept writes the best final of the gateways as the caller gets it.

@@ -112,7 +112,7 @@ func (inv *invite) failAfterPanic() {
 			l.cancel()
 		}
 	}
-	m := inv.original()
+	m := inv.request
 	tag := s.rewrite.Tag(s.border(), m)
 	s.out = m.AppendReply(s.out[:0], 500, "Server Internal Error", tag[:], inv.source, nil)
 	s.wire.respond(&inv.returnPath, s.out)
@@ -151,7 +151,7 @@ func (s *shard) tick() {
 // arm sets the alarm for the earliest deadline. An alarm that rings early finds
 // nothing due and is set again.
 func (s *shard) arm(now call.Instant) {
-	next := min(s.txs.timers.next(), s.txs.completed.next())
+	next := min(s.txs.timers.next(), s.txs.completed.overdue())
 	if next == call.Never || next >= s.alarmAt {
 		return
 	}

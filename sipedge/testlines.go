@@ -77,7 +77,7 @@ func (ls *testLines) named(inv *invite) bool {
 	if r == nil || inv.asked.To != 0 || !inv.trunk.override {
 		return false
 	}
-	line, err := testline.Parse(string(inv.original().Target.User))
+	line, err := testline.Parse(string(inv.request.Target.User))
 	if err != nil {
 		return false
 	}

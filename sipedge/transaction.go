@@ -3,6 +3,7 @@ package sipedge
 import (
 	"encoding/binary"
 	"hash/maphash"
+	"time"
 
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
@@ -160,6 +161,15 @@ func newCompletedTxs() completedTxs {
 
 func (t *completedTxs) remember(key uint64, b completedTx, now call.Instant) {
 	t.put(key, b, now+call.Instant(call.Lifetime))
+}
+
+// overdue is when an alarm has to sweep. Every step of a shard does, so that a busy one needs no
+// alarm; one that rang on time would wake a thread for nearly every transaction.
+func (t *completedTxs) overdue() call.Instant {
+	if t.len() == 0 {
+		return call.Never
+	}
+	return t.next() + call.Instant(100*time.Millisecond)
 }
 
 // find returns a completed transaction by its key, if its id matches too.

@@ -10,19 +10,20 @@ import (
 // A flood of ending calls forgets the oldest, and takes no more memory.
 func TestCompletedTransactionsAreBounded(t *testing.T) {
 	ts := newCompletedTxs()
+	key := func(i uint64) uint64 { return i * 0x9e3779b97f4a7c15 } // spread as hashes are
 	for i := range uint64(maxCompleted + 1000) {
-		ts.remember(i, completedTx{id: i}, 0)
+		ts.remember(key(i), completedTx{id: i}, 0)
 	}
 	if ts.keys != maxCompleted || ts.len() != maxCompleted || len(ts.chunks) > maxCompleted/chunk+1 {
 		t.Fatalf("%d tombs, %d burials in %d chunks", ts.keys, ts.len(), len(ts.chunks))
 	}
-	if _, old := ts.find(999, 999); old {
+	if _, old := ts.find(key(999), 999); old {
 		t.Error("the oldest is still there")
 	}
-	if _, young := ts.find(1000, 1000); !young {
+	if _, young := ts.find(key(1000), 1000); !young {
 		t.Error("a younger one is gone")
 	}
-	if _, other := ts.find(1001, 7); other {
+	if _, other := ts.find(key(1001), 7); other {
 		t.Error("another transaction with the same key is taken for the one that is buried")
 	}
 }

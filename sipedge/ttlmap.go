@@ -2,7 +2,7 @@ package sipedge
 
 import "github.com/speakops/sipedge/sipedge/call"
 
-// fading remembers keys until their time is over. Times must not run backwards
+// ttlMap remembers keys until their time is over. Times must not run backwards
 // from one note to the next, so what came first goes first: entries lie in
 // chunks in the order they came, and an index of 4-byte positions finds them. A
 // busy edge holds hundreds of thousands of them, so an entry costs its own size

@@ -69,8 +69,8 @@ func appendWhyFailed(b []byte, inv *invite, ending call.Ending) []byte {
 		b = append(b, inv.ended.Sub(inv.arrived).Round(time.Millisecond).String()...)
 	case call.Refused:
 		b = append(b, sentenceOf(inv.because())...)
-		if inv.because() == routing.NotANumber && inv.raw != nil {
-			b = strconv.AppendQuoteToASCII(append(b, "; dialled: "...), string(cut(inv.original().Target.User)))
+		if inv.because() == routing.NotANumber && inv.request != nil {
+			b = strconv.AppendQuoteToASCII(append(b, "; dialled: "...), string(cut(inv.request.Target.User)))
 		}
 		if inv.mediaWhy != "" {
 			b = append(append(b, ": "...), inv.mediaWhy...)

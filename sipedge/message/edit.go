@@ -44,7 +44,7 @@ type Edit struct {
 func (m *Message) Append(dst []byte, e *Edit) []byte {
 	dst = slices.Grow(dst, len(m.Raw)+len(e.PushVia)+len(e.PushRoute)+len(e.PushRecordRoute)+
 		len(e.SwapNew)+len(e.Contact)+len(e.Add)+len(e.Body)+len(e.URI)+256)
-	w := writer{Message: m, e: e, dst: dst, drop: e.DropRoutes, body: m.Body}
+	w := writer{Message: m, e: *e, dst: dst, drop: e.DropRoutes, body: m.Body}
 	if e.Body != nil {
 		w.body = e.Body
 	}
@@ -60,7 +60,7 @@ func (m *Message) Append(dst []byte, e *Edit) []byte {
 // header at hand and leave in one copy.
 type writer struct {
 	*Message
-	e    *Edit
+	e    Edit // a pointer would move the caller's to the heap
 	dst  []byte
 	body []byte
 	from int // offset of what is not copied yet

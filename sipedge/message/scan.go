@@ -10,6 +10,7 @@ const (
 	digitByte
 	nameByte  // a parameter name goes on
 	valueByte // an unquoted parameter value goes on
+	uriByte   // anything but blanks, control characters, quotes and angle brackets
 )
 
 var class = classify()
@@ -37,6 +38,11 @@ func classify() (t [256]uint8) {
 	// The underscore is no host character, but it is in use and harmless.
 	for _, c := range "-._" {
 		t[c] |= hostByte
+	}
+	for c := range t {
+		if c > ' ' && c != 0x7f && c != '<' && c != '>' && c != '"' {
+			t[c] |= uriByte
+		}
 	}
 	t[' '], t['\t'] = blankByte, blankByte
 	return t

@@ -28,10 +28,8 @@ var (
 // ParseURI cuts a URI. Unknown schemes come back with Scheme and Raw alone.
 func ParseURI(b []byte) (URI, error) {
 	u := URI{Raw: b}
-	for _, c := range b {
-		if c <= ' ' || c == 0x7f || c == '<' || c == '>' || c == '"' {
-			return u, errBlank
-		}
+	if run(b, 0, uriByte) < len(b) {
+		return u, errBlank
 	}
 	colon := bytes.IndexByte(b, ':')
 	if colon <= 0 || !schemeName(b[:colon]) {
