@@ -37,6 +37,7 @@ const (
 func (h *hurry) begin(want Realtime) error {
 	const slack = 1000 // ns
 	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, slack, 0, 0, 0)
+	shortenSlice()
 	if want == Never {
 		return nil
 	}
@@ -50,6 +51,19 @@ func (h *hurry) begin(want Realtime) error {
 	usual.Size, usual.Flags = unix.SizeofSchedAttr, first.Flags // which nobody may take back
 	h.usual, h.on, h.spent = usual, true, spent()
 	return nil
+}
+
+// shortSlice is about one round of a busy loop.
+const shortSlice = 300 * time.Microsecond
+
+// shortenSlice asks for short turns on the processor, which needs no privilege and changes nothing
+// of the thread's share. From Linux 6.12 on such a thread goes before those with longer turns when
+// it wakes up; earlier kernels ignore the wish.
+func shortenSlice() {
+	if a, err := unix.SchedGetAttr(0, 0); err == nil && a.Policy == unix.SCHED_NORMAL {
+		a.Runtime = uint64(shortSlice)
+		_ = set(*a) // where a filter of system calls refuses it, the turns stay long
+	}
 }
 
 // first is real-time priority of the lowest rank; threads that such a thread makes have

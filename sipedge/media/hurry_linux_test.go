@@ -144,3 +144,18 @@ func realtimeThreads(t *testing.T) (n int) {
 	}
 	return n
 }
+
+// Without priority a loop has short turns, where the kernel tells how long they are.
+func TestALoopTakesShortTurns(t *testing.T) {
+	var thread sync.WaitGroup
+	thread.Go(func() {
+		runtime.LockOSThread() // and ends with its thread
+		before, _ := unix.SchedGetAttr(0, 0)
+		err := new(hurry).begin(Never)
+		after, _ := unix.SchedGetAttr(0, 0)
+		if err != nil || after.Runtime > uint64(shortSlice) || after.Nice != before.Nice || after.Policy != before.Policy {
+			t.Errorf("before %+v, after %+v, %v", before, after, err)
+		}
+	})
+	thread.Wait()
+}
