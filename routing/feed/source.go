@@ -39,10 +39,17 @@ func newSource(rdb redis.UniversalClient, o Options) *source {
 			s.sentinel = func(ctx context.Context) (net.Conn, error) { return dial(ctx, opt.Network, opt.Addr) }
 			opt.Dialer = func(ctx context.Context, network, addr string) (net.Conn, error) {
 				c, err := dial(ctx, network, addr)
-				if err == nil {
-					s.followed.CompareAndSwap(nil, new(c.RemoteAddr().String()))
+				if err != nil {
+					return nil, err
 				}
-				return c, err
+				// All connections of a visit go to one master, or it would mix two histories.
+				named := c.RemoteAddr().String()
+				s.followed.CompareAndSwap(nil, &named)
+				if followed := *s.followed.Load(); named != followed {
+					_ = c.Close()
+					return nil, &MovedError{followed, named}
+				}
+				return c, nil
 			}
 		}
 		own := redis.NewClient(&opt)

@@ -78,8 +78,17 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 		DialTimeout: time.Second, ReadTimeout: time.Second, MaxRetries: 1}).(*redis.Client)
 	t.Cleanup(func() { _ = rdb.Close() })
 	o, log := logged(brisk)
+	o.Patience = 10 * time.Second // a slow answer is not to be the reason
 	f, table := following(t, rdb, o)
 	loaded(t, f)
+	put(t, store(t, client(t, a.addr)), legacy(nth(100)))
+	eventually(t, "the first master is followed", holds(table, legacy(nth(100))))
+	visit := newSource(rdb, o)
+	defer visit.close()
+	taken := visit.rdb.(*redis.Client).Conn()
+	if err := taken.Ping(ctx).Err(); err != nil {
+		t.Fatal(err)
+	}
 
 	// The master is not told, as if no way led to it.
 	atSentinel := client(t, sentinel)
@@ -98,6 +107,9 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	eventually(t, "the new master is followed", holds(table, n))
 	if readRole(client(t, a.addr).Info(ctx, "replication").Val()).isReplica {
 		t.Fatal("the old master was demoted: this proves nothing")
+	}
+	if _, moved := errors.AsType[*MovedError](visit.rdb.Ping(ctx).Err()); !moved {
+		t.Error("the second connection of a visit goes to another master than the first")
 	}
 	if log.count("Sentinel names redis at "+b.addr) != 1 {
 		t.Errorf("it was left for another reason:\n%s", log.buf.String())
