@@ -16,13 +16,13 @@ import (
 func TestPackages(t *testing.T) {
 	t.Parallel()
 	first, later, root := t.TempDir(), t.TempDir(), t.TempDir()
-	build := func(into, version string) (deb, rpm string) {
+	build := func(into string) (deb, rpm string) {
 		t.Helper()
-		runIn(t, lab.Root(), []string{"VERSION=" + version}, "nice", "-n", "19", "./integration/package", into)
+		runIn(t, lab.Root(), []string{"VERSION=1.0.0"}, "nice", "-n", "19", "./integration/package", into)
 		return only(t, into, "*.deb"), only(t, into, "*.rpm")
 	}
-	old, rpm := build(first, "1.0.0")
-	again, _ := build(later, "1.0.0")
+	old, rpm := build(first)
+	again, _ := build(later)
 	a, _ := os.ReadFile(old)
 	if b, _ := os.ReadFile(again); len(a) == 0 || !bytes.Equal(a, b) {
 		t.Error("the same commit made two packages that differ")
@@ -55,11 +55,15 @@ func TestPackages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checked := at("checked.yaml") // with a store that is away, whatever runs on this machine
+	checked := at("etc/sipedge/checked.yaml") // with a store that is away, whatever runs on this machine
 	if err := os.WriteFile(checked, bytes.ReplaceAll(shipped, []byte(":6379"), []byte(":1")), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	runIn(t, "/", nil, at("usr/bin/sipedge"), "check", "--config", checked)
+	if out := runIn(t, "/", nil, at("usr/bin/sipedge"), "check", "--config", checked); strings.Contains(out, "token_keys") {
+		t.Errorf("calls would not outlive an upgrade:\n%s", out)
+	}
+	key, err := os.ReadFile(at("etc/sipedge/token.key"))
+	must(t, err)
 	if out := runIn(t, "/", nil, at("usr/bin/cutoverctl"), "manual", "first-call"); !strings.HasPrefix(out, "A first call") {
 		t.Errorf("the manual begins with\n%.200s", out)
 	}
@@ -79,11 +83,13 @@ func TestPackages(t *testing.T) {
 	if err := os.WriteFile(config, []byte(mine), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	newer, _ := build(t.TempDir(), "1.1.0")
-	dpkg("--force-confold", "-i", newer)
+	dpkg("--force-confold", "-i", again) // dpkg takes the steps of an upgrade for the same version too
 	dpkg("-r", "sipedge")
 	if text, err := os.ReadFile(config); string(text) != mine {
 		t.Errorf("after an upgrade and a removal the configuration is %q, %v", text, err)
+	}
+	if now, err := os.ReadFile(at("etc/sipedge/token.key")); !bytes.Equal(now, key) {
+		t.Errorf("the key of route tokens has changed: %v", err)
 	}
 	if _, err := os.Stat(at("var/lib/sipedge/kept")); err != nil {
 		t.Errorf("data: %v", err)
