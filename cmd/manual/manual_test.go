@@ -99,6 +99,8 @@ func TestPrint(t *testing.T) {
 func TestPeopleFindThePage(t *testing.T) {
 	for question, want := range map[string]string{
 		"a carrier calls from a changed address": "trunks",
+		"install service":                        "upgrade",
+		"redis down":                             "redis",
 		"spreadsheet":                            "numbers",
 		"answered but silence":                   "trouble",
 		"encrypt a trunk":                        "trunks",
