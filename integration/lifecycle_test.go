@@ -84,6 +84,7 @@ func TestRestartMidDialog(t *testing.T) {
 // Another edge with the key of the site takes over the address, and with it the
 // dialogs; without the key it must not.
 func TestAnotherEdgeTakesTheDialog(t *testing.T) {
+	t.Parallel()
 	for _, key := range []struct {
 		name, value string
 		carries     bool

@@ -135,6 +135,7 @@ func repeated200(t *testing.T, _ *lab.Sipp, gateways map[string]*lab.Sipp) {
 }
 
 func TestScenarios(t *testing.T) {
+	t.Parallel()
 	for _, s := range scenarios() {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
@@ -246,6 +247,7 @@ func TestMixed(t *testing.T) {
 
 // TestIPv6 lets a caller on ::1 reach a gateway on 127.0.0.1 and one on ::1.
 func TestIPv6(t *testing.T) {
+	t.Parallel()
 	if !lab.HasIPv6() {
 		t.Log("this machine has no ::1")
 		return

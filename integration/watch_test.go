@@ -14,6 +14,7 @@ import (
 // gone. Three edges find out, and take the numbers back to a side that answers. Once the edge
 // that judges dies meanwhile, and another one finishes what it began.
 func TestNumbersLeaveABrokenSide(t *testing.T) {
+	t.Parallel()
 	for name, breaks := range map[string]func(*lab.Lab){
 		"silent": func(l *lab.Lab) { l.Gateway("speakops-a", "uas_answered", 0, "-timeout", "300s") },
 		"gone":   func(*lab.Lab) {},

@@ -3,6 +3,7 @@ package model
 import (
 	"bytes"
 	"context"
+	_ "embed"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -93,8 +94,13 @@ var runs = []run{
 	{name: "broken: no deadline", flags: "-DREVS=2 -DLIVE -DNOOPERATOR -DNODEADLINE", finds: "2001"},
 }
 
+// model is part of the test program, so that go test uses no result of an earlier model again.
+//
+//go:embed cutover.pml
+var model []byte
+
 // TestModel needs spin and gcc; ./integration/test installs them. MODEL=all runs
-// everything, which takes many minutes.
+// the long searches and those with a broken rule too, which takes many minutes.
 func TestModel(t *testing.T) {
 	for _, tool := range []string{"spin", "gcc"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -104,7 +110,7 @@ func TestModel(t *testing.T) {
 	// Two searches at a time: each wants a core, and up to some gigabytes.
 	turn := make(chan struct{}, min(2, runtime.NumCPU()))
 	for _, r := range runs {
-		if r.long && os.Getenv("MODEL") != "all" {
+		if (r.long || r.finds != "") && os.Getenv("MODEL") != "all" {
 			continue
 		}
 		t.Run(r.name, func(t *testing.T) {
@@ -125,8 +131,8 @@ var (
 
 func (r *run) search(t *testing.T) {
 	dir := t.TempDir()
-	source, err := filepath.Abs("cutover.pml")
-	if err != nil {
+	source := filepath.Join(dir, "cutover.pml")
+	if err := os.WriteFile(source, model, 0o644); err != nil {
 		t.Fatal(err)
 	}
 	limit, optimise := 10*time.Minute, "-O1"
