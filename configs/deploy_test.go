@@ -113,7 +113,7 @@ func TestUnitIsHardened(t *testing.T) {
 		"CapabilityBoundingSet": "CAP_NET_BIND_SERVICE", "RestrictAddressFamilies": "AF_INET AF_INET6 AF_UNIX", "MemoryDenyWriteExecute": "yes",
 		"SystemCallArchitectures": "native", "RestrictNamespaces": "yes", "LockPersonality": "yes", "ProtectKernelModules": "yes",
 		"ProtectKernelTunables": "yes", "ProtectControlGroups": "yes", "RestrictSUIDSGID": "yes", "UMask": "0077", "LimitCORE": "0",
-		"ExecStart": "/usr/bin/sipedge serve --config /etc/sipedge/edge.yaml", "ExecReload": "/bin/kill -HUP $MAINPID",
+		"ExecStart": "/usr/bin/sipedge serve --config /etc/sipedge/edge.yaml", "ExecReload": "/bin/sh -c 'kill -HUP ${MAINPID}'",
 	} {
 		if got := strings.Join(u[key], ";"); got != want {
 			t.Errorf("%s is %q, want %q", key, got, want)
