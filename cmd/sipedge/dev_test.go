@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"io"
 	"net"
 	"net/http"
 	"net/netip"
@@ -282,9 +283,10 @@ func letIn(t *testing.T, settings string) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		status, _ := io.ReadAll(res.Body)
 		res.Body.Close()
-		if res.StatusCode != http.StatusOK {
-			t.Errorf("%s: %s", e[1], res.Status)
+		if res.StatusCode != http.StatusOK || !strings.Contains(string(status), readVersion()) {
+			t.Errorf("%s: %s, want its version in\n%s", e[1], res.Status, status)
 		}
 	}
 }

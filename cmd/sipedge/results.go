@@ -134,6 +134,7 @@ type reported struct {
 // Status implements admin.StatusReader.
 func (r reported) Status() admin.Status {
 	s := r.Edge.Status()
+	s.Version = readVersion()
 	for _, c := range r.fleet.lately(r.Edge) {
 		s.Calls = append(s.Calls, admin.SideCalls(c))
 	}
