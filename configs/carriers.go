@@ -29,6 +29,7 @@ type Carrier struct {
 	Password Secret            `yaml:"password"`
 	Token    Secret            `yaml:"token"`
 	Provider string            `yaml:"provider"` // gaining_provider of its orders; default: name
+	Portal   string            `yaml:"portal"`   // an order's page in its portal, with {id} for the order's number
 	Zone     string            `yaml:"zone"`     // of its dates; default: that of its port desk
 	States   map[string]string `yaml:"states"`   // its own words for the state of an order, and what they mean
 	Path     string            `yaml:"path"`     // of type other: where an order is, with {id} for its number
@@ -73,6 +74,7 @@ func (c *checker) carriers() {
 			c.mistake(kind, "is missing", "write which API it speaks: "+strings.Join(carrierTypes, ", "))
 		}
 		c.carrierURL(under(path, "url"), a.URL)
+		c.carrierPortal(under(path, "portal"), a.Portal)
 		if a.Zone != "" {
 			if _, err := time.LoadLocation(a.Zone); err != nil {
 				c.mistake(under(path, "zone"), c.show(under(path, "zone"), a.Zone)+" is no time zone", "write an IANA name such as America/Chicago")
@@ -100,6 +102,16 @@ func (c *checker) carrierURL(path, text string) {
 	addr, err := netip.ParseAddr(u.Hostname())
 	if u.Scheme == "http" && !strings.EqualFold(u.Hostname(), "localhost") && (err != nil || !addr.IsLoopback()) {
 		c.mistake(path, "sends credentials in the clear", "write https://")
+	}
+}
+
+func (c *checker) carrierPortal(path, text string) {
+	switch u, err := url.Parse(text); {
+	case text == "":
+	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || !strings.Contains(text, "{id}"):
+		c.mistake(path, "is not the web address of an order", "write https://host/path, with {id} for the order's number")
+	case u.User != nil:
+		c.mistake(path, "has credentials in it", "remove them: everybody who may look at an order sees this link")
 	}
 }
 

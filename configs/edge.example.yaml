@@ -213,6 +213,7 @@ carriers:                             # port orders that cutoverctl orders impor
   #     webhook: { key: "file:telnyx-public.key" }
   #     type: telnyx                  # which API it speaks: bandwidth, sinch, telnyx, twilio or other (JSON, with path and fields); default: the name
   #     url: "https://..."            # of the API, such as a sandbox's; default: the carrier's own
+  #     portal: "https://portal.example.net/orders/{id}"   # an order's page there, shown with the order; default: none
   #     provider: telnyx              # gaining_provider of its orders; default: the name
   #     zone: America/Chicago         # of its dates; default: that of its port desk
   #     states: { "on hold": exception }   # what the carrier's own names of order states mean, beside the known ones

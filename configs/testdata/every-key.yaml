@@ -48,7 +48,7 @@ carriers:
                 fields: { status: data.port_state, numbers: data.numbers.e164 }, webhook: { key: "file:/webhook.secret", username: kazoo, url: "https://edge.example.net/hook" } },
               { name: sandbox, type: telnyx, url: "https://porting.example.net/v2", account: "9900000", token: "file:/webhook.secret", provider: telnyx,
                 zone: America/Chicago, states: { on-hold: exception } },
-              { name: telnyx, username: api, password: "file:/webhook.secret" } ]
+              { name: telnyx, portal: "https://portal.example.net/#/orders/{id}", username: api, password: "file:/webhook.secret" } ]
 customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt } }
 limits: { shared: true, blocked_callers: [ "+12025550199", "+675*" ] }
 admin: { listen: "192.0.2.1:8080", tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt }, insecure: true, oidc: { issuer: "https://id.example.net", client_id: sipedge, client_secret: "file:/sentinel.password" },

@@ -9,3 +9,5 @@ carriers:
     - { name: bandwidth, token: "${PASSWORD}" }
     - { name: twilio, token: "${PASSWORD}", webhook: { key: "${PASSWORD}" } }
     - { name: kazoo, type: other, token: "${PASSWORD}", url: "https://kazoo.example.net", fields: { state: data.state } }
+    - { name: east, type: telnyx, token: "${PASSWORD}", portal: "https://portal.example.net/orders" }
+    - { name: west, type: telnyx, token: "${PASSWORD}", portal: "https://ann:pw@portal.example.net/{id}" }

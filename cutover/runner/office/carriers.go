@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -25,6 +26,7 @@ type Carrier struct {
 	Password string
 	Token    string            // instead of these
 	Provider string            // what its orders have as gaining_provider (Name)
+	Portal   string            // an order's page in its portal, with {id} for the order's number (none)
 	Zone     string            // of its dates (the kind's)
 	States   map[string]string // its own words for the state of an order, beside those that the kind has
 
@@ -41,7 +43,13 @@ type Carrier struct {
 type carrierSource struct {
 	*fetch.Client
 	provider routing.ProviderID
+	portal   string
 	seal     carrier.Seal
+}
+
+// pageOf is the address of an order in the carrier's portal, "" when none is configured.
+func (c *carrierSource) pageOf(id string) string {
+	return strings.ReplaceAll(c.portal, "{id}", url.QueryEscape(id))
 }
 
 func openCarrier(c Carrier) (*carrierSource, error) {
@@ -49,8 +57,8 @@ func openCarrier(c Carrier) (*carrierSource, error) {
 	if !slices.Contains(carrier.Kinds(), kind) {
 		return nil, fmt.Errorf("carrier %s: the API of %q is not known; known are %s", c.Name, kind, strings.Join(carrier.Kinds(), ", "))
 	}
-	url, zone := carrier.Place(kind)
-	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, url), User: c.User, Password: c.Password, Token: c.Token}
+	api, zone := carrier.Place(kind)
+	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, api), User: c.User, Password: c.Password, Token: c.Token}
 	var err error
 	if a.Zone, err = time.LoadLocation(cmp.Or(c.Zone, zone)); err != nil {
 		return nil, fmt.Errorf("carrier %s: %w", c.Name, err)
@@ -68,7 +76,7 @@ func openCarrier(c Carrier) (*carrierSource, error) {
 	if err != nil {
 		return nil, fmt.Errorf("carrier %s: %w", c.Name, err)
 	}
-	return &carrierSource{client, routing.ProviderID(cmp.Or(c.Provider, c.Name)), carrier.Seal{Kind: kind, Key: c.HookKey, User: c.HookUser, URL: c.HookURL}}, nil
+	return &carrierSource{client, routing.ProviderID(cmp.Or(c.Provider, c.Name)), c.Portal, carrier.Seal{Kind: kind, Key: c.HookKey, User: c.HookUser, URL: c.HookURL}}, nil
 }
 
 // carriedDoc is an order that follows a carrier's, by the name that it has here.
@@ -76,6 +84,7 @@ type carriedDoc struct {
 	Carrier string        `json:"carrier"`
 	ID      string        `json:"id"`
 	Key     string        `json:"support_key,omitempty"`
+	Page    string        `json:"page,omitempty"` // in the carrier's portal
 	Parent  string        `json:"parent,omitempty"`
 	Status  string        `json:"status,omitempty"`
 	State   carrier.State `json:"state,omitempty"`

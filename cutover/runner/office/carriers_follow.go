@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -47,32 +48,72 @@ func (p carrierPauses) answered(name string, err error, now time.Time) bool {
 	return false
 }
 
+// pollLease is held by the edge that polls carriers.
+const pollLease = "carriers"
+
 // following asks carriers about the orders that follow them, on one edge at a time, until
 // ctx ends.
 func (s *carrierService) following(ctx context.Context) error {
-	const name = "carriers"
-	defer s.release(name)
-	pauses := carrierPauses{}
-	listed := map[string]listing{}
+	defer s.release(pollLease)
+	p := newPoller(s)
 	for pause(ctx, s.o.Every) {
-		if s.committed() == nil || !s.holds(ctx, name) {
-			continue
-		}
-		links, err := s.carried.all(ctx)
-		s.said.once(s.log, "reading the orders that follow carriers", err)
-		for _, link := range links {
-			if ctx.Err() != nil || !s.holds(ctx, name) {
-				break
-			}
-			s.said.once(s.log, "following "+link.Value.Carrier+":"+link.Value.ID, s.look(ctx, link, pauses))
-		}
-		for name, source := range *s.sources.Load() {
-			if ctx.Err() == nil && source.ListsPortOuts() && !s.now().Before(pauses[name].until) {
-				s.said.once(s.log, "asking "+name+" for port-outs", s.portOutsOf(ctx, name, source, listed, pauses))
-			}
+		if s.committed() != nil && s.holds(ctx, pollLease) {
+			p.round(ctx)
 		}
 	}
 	return nil
+}
+
+// poller remembers how carriers have answered from one round of polls to the next.
+type poller struct {
+	service *carrierService
+	pauses  carrierPauses
+	listed  map[string]listing
+	failed  []string // names of polls, the one that failed last at the end
+}
+
+func newPoller(s *carrierService) *poller {
+	return &poller{service: s, pauses: carrierPauses{}, listed: map[string]listing{}}
+}
+
+// round polls every order and list of port-outs that is due. Polls that have failed come last:
+// a failure pauses the whole carrier, so one that always fails would otherwise block those behind it.
+func (p *poller) round(ctx context.Context) {
+	s, polls := p.service, p.polls(ctx)
+	p.failed = slices.DeleteFunc(p.failed, func(name string) bool { return polls[name] == nil })
+	others := slices.DeleteFunc(slices.Sorted(maps.Keys(polls)), func(name string) bool { return slices.Contains(p.failed, name) })
+	for _, name := range slices.Concat(others, p.failed) {
+		if ctx.Err() != nil || !s.holds(ctx, pollLease) {
+			return
+		}
+		err := polls[name]()
+		s.said.once(s.log, name, err)
+		if err != nil {
+			p.failed = append(slices.DeleteFunc(p.failed, func(other string) bool { return other == name }), name)
+		}
+	}
+}
+
+// polls are all of them, by the name that the log gives them. One that is not due does nothing.
+func (p *poller) polls(ctx context.Context) map[string]func() error {
+	s, all := p.service, map[string]func() error{}
+	links, err := s.carried.all(ctx)
+	s.said.once(s.log, "reading the orders that follow carriers", err)
+	for _, link := range links {
+		all["following "+link.Value.Carrier+":"+link.Value.ID] = func() error { return s.look(ctx, link, p.pauses) }
+	}
+	for name, source := range *s.sources.Load() {
+		if !source.ListsPortOuts() {
+			continue
+		}
+		all["listing the port-outs of "+name] = func() error {
+			if s.now().Before(p.pauses[name].until) {
+				return nil
+			}
+			return s.portOutsOf(ctx, name, source, p.listed, p.pauses)
+		}
+	}
+	return all
 }
 
 const (
@@ -314,6 +355,9 @@ func (s *carrierService) follow(ctx context.Context, link document[carriedDoc], 
 	}
 	return s.note(ctx, link.ID, func(v *carriedDoc) {
 		v.Plan = max(v.Plan, plan)
+		if source, err := s.source(v.Carrier); err == nil {
+			v.Page = source.pageOf(v.ID)
+		}
 		if port.Updated.Before(v.Updated) {
 			return // another edge has a newer answer by now
 		}

@@ -78,6 +78,9 @@ func (s *orderService) whole(ctx context.Context, o *order.Order) (admin.Order, 
 	if err := s.detailed(ctx, o, &out); err != nil {
 		return out, problem(err)
 	}
+	if v := &c.Value; c.there() && out.Details.AtCarrier == nil { // a link that a person has set comes first
+		out.Details.AtCarrier = &order.CarrierLink{Carrier: v.Carrier, ID: v.ID, SupportKey: v.Key, URL: v.Page}
+	}
 	if out.Document, err = order.Encode(*o); err != nil || o.Kind != order.PortOut {
 		return out, err
 	}
