@@ -294,3 +294,54 @@ func TestStatesSeenTwiceOrNever(t *testing.T) {
 		}
 	}
 }
+
+// Every state of a carrier is seen twice in any order, and then one that ends the port. No state is
+// refused, none tells anything when it is repeated at once, and the order ends as if it had seen the
+// last one alone. Answers that arrive after a newer one are dropped by package office.
+func TestStatesDoubledAndShuffled(t *testing.T) {
+	for _, kind := range []string{"telnyx", "bandwidth", "sinch", "twilio"} {
+		t.Run(kind, func(t *testing.T) {
+			states := dialects[kind].states()
+			var open, final []string
+			for _, word := range slices.Sorted(maps.Keys(states)) {
+				switch states[word] {
+				case Ported:
+					final = append(final, word+" | due=2026-03-03T17:00:00Z | 0=completed | 1=completed")
+				case Cancelled:
+					final = append(final, word)
+				case Confirmed:
+					open = append(open, word+" | due=2026-03-03T17:00:00Z")
+				default:
+					open = append(open, word+" | due=")
+				}
+			}
+			if kind == "twilio" { // only its numbers say that there is a date
+				open = append(open, "in_progress | due=2026-03-03T17:00:00Z | 0=pending | 1=pending")
+			}
+			for seed := range 60 {
+				road := slices.Concat(open, open)
+				rand.New(rand.NewPCG(uint64(seed), 0)).Shuffle(len(road), func(i, j int) { road[i], road[j] = road[j], road[i] })
+				last := final[seed%len(final)]
+				if got, want := standingAfter(t, kind, append(road, last)...), standingAfter(t, kind, last); got != want {
+					t.Fatalf("seed %d: after %q and %q it stands %s, want %s", seed, road, last, got, want)
+				}
+			}
+		})
+	}
+}
+
+// standingAfter is how a new order stands after changes, written as in a story.
+func standingAfter(t *testing.T, kind string, road ...string) string {
+	t.Helper()
+	s := newStory(kind)
+	for i, change := range road {
+		lines, err := s.changes(change) // it fetches twice
+		if err != nil || slices.ContainsFunc(lines, func(l string) bool { return strings.HasPrefix(l, "but: ") }) {
+			t.Fatalf("after %q: %s %v", road[:i+1], lines, err)
+		}
+	}
+	if s.ours.PortingState == routing.Cancelled { // what was known of it before stays written
+		return "= cancelled"
+	}
+	return fmt.Sprint(s.standing(), ", activated ", !s.ours.Activated.IsZero())
+}

@@ -179,3 +179,27 @@ func TestCarrierCallsTakeTurns(t *testing.T) {
 	edges[2].Heard("the final response was 503")
 	never("the new side is suspected")
 }
+
+// A carrier's general outage spoils every call that it carries, at every edge, while the new side
+// answers direct test calls. The finding is never Broken, the only one that rolls numbers back.
+func TestACarriersOutageIsNoReasonToRollBack(t *testing.T) {
+	for _, c := range []struct {
+		name, byCarrier string
+		customers       Calls
+		want            Finding
+	}{
+		{"it carries no call", "u", Calls{}, Works},
+		{"it finds no number", "e", Calls{}, NotEverywhere},
+		{"it carries no sound", "f", Calls{Answered: 500, OneWay: 500}, Worse},
+		{"it carries no sound at night", "f", Calls{}, Worse},
+		{"it drops calls", "u", Calls{Answered: 250, Short: 250, Failed: 250}, Worse},
+	} {
+		s := Situation{Now: flip, Flip: flip, Members: []cutover.MemberID{"edge-1", "edge-2", "edge-3"}, Before: Calls{Answered: 500}, After: []Second{{flip, c.customers}}}
+		for _, name := range s.Members {
+			s.Edges = append(s.Edges, byCarrier(name, "......", strings.Repeat(c.byCarrier, 50)))
+		}
+		if v := Judge(&s); v.Finding != c.want {
+			t.Errorf("%s: %s (%s), want %s", c.name, v.Finding, v.Says, c.want)
+		}
+	}
+}

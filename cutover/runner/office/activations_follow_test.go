@@ -8,6 +8,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/ledger"
+	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -30,6 +31,42 @@ func TestASlowEdgeDoesNotAskAgain(t *testing.T) {
 	if all := strings.Join(theirs.Changed(), " "); strings.Count(all, "/actions/activate") != 1 {
 		t.Errorf("the carrier was told: %s", all)
 	}
+}
+
+// A carrier agrees to activate and then shows no active number: the numbers stay, somebody is
+// paged once, and a late activation still flips the cutover.
+func TestASilentActivationPages(t *testing.T) {
+	h := newFixture(t)
+	theirs, o := h.armedByCarrier()
+	h.stop()
+	armed := h.order().Live.Revision
+	for _, c := range []struct {
+		ago   time.Duration
+		pages []string
+	}{{time.Minute, nil}, {6 * time.Minute, []string{"activation_silent"}}} {
+		p, err := h.activations.read(t.Context(), "o-1")
+		h.must(err)
+		asked := h.now().Add(-c.ago)
+		_, err = h.activations.write(t.Context(), p, carrier.Activation{Carrier: "telnyx", ID: "77", By: "anna", At: asked, Asked: asked}, ledger.Note{})
+		h.must(err)
+		for range 3 {
+			h.must(h.step(t.Context(), "o-1"))
+		}
+		if all := h.pages(); !slices.Equal(all, c.pages) {
+			t.Errorf("after %s people were told of %v, want %v", c.ago, all, c.pages)
+		}
+		seen, err := h.tallies.read(t.Context(), "o-1")
+		h.must(err)
+		if l := h.order().Live; l.Phase != order.Armed || l.Revision != armed || seen.Value.Met {
+			t.Fatalf("after %s the numbers move: %+v %+v", c.ago, l, seen.Value)
+		}
+	}
+	o.Numbers = slices.Clone(o.Numbers) // the carrier may still read the old ones
+	o.Numbers[0].Status = "Active"
+	theirs.Set(o)
+	h.must(h.step(t.Context(), "o-1"))
+	h.goes(h.Run)
+	h.until("the flip", func() bool { return h.order().Live.Phase == order.Flipped })
 }
 
 // A carrier that was told to wait is not forgotten when nobody is going to ask it.

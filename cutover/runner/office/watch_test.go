@@ -199,6 +199,23 @@ func TestTheOldSideMustAnswer(t *testing.T) {
 	}
 }
 
+// An outage of the carrier that leads to both sides makes the new side look broken. A rollback
+// would help nobody: the numbers stay, and somebody is paged.
+func TestAnOutageOfBothSidesRollsNothingBack(t *testing.T) {
+	t.Parallel()
+	h, s := newWatched(t)
+	s.set(routing.SpeakOps, "503 Service Unavailable")
+	s.set(routing.Legacy, "503 Service Unavailable")
+	h.flips()
+	h.proves()
+	h.until("the rule to decide", func() bool {
+		return slices.ContainsFunc(h.pages(), func(kind string) bool { return strings.HasPrefix(kind, "auto_rollback") })
+	})
+	if all := h.pages(); slices.Contains(all, "auto_rollback") || !strings.Contains(h.watch().Because, "old side did not answer") || h.order().Live.Phase != order.Flipped {
+		t.Errorf("%+v, the cutover is %s, people heard %v", h.watch(), h.order().Live.Phase, all)
+	}
+}
+
 // A rollback that nobody could ask for in time is not made later: the new side may work by then.
 func TestALateRollbackIsNotMade(t *testing.T) {
 	t.Parallel()

@@ -19,6 +19,7 @@ type port struct {
 	plan    order.Plan
 	numbers order.Numbers
 	done    time.Time
+	dropped time.Time   // from when the old provider sends no call on; zero: it always does
 	knows   []time.Time // by network
 	dips    bool        // the gaining provider passes on that a portability database was asked
 }
@@ -46,10 +47,13 @@ func newPort(seed uint64) *port {
 		}
 		p.knows = append(p.knows, p.done.Add(late))
 	}
+	if seed%3 == 0 { // early disconnect: before the port, and often before the window
+		p.dropped = p.done.Add(-time.Duration(p.rng.Int64N(int64(4 * time.Hour))))
+	}
 	return p
 }
 
-// call is what reaches the edge at an instant.
+// call is what reaches the edge at an instant, nil when the call ends at the old provider.
 func (p *port) call(at time.Time) *sipedge.CallOrigin {
 	c := &sipedge.CallOrigin{To: p.numbers[p.rng.IntN(len(p.numbers))], From: 13055550100, Trunk: "twilio-us", Provider: "twilio", At: at, SIPCallID: "x", Dipped: p.dips}
 	if p.rng.IntN(5) == 0 { // of the gaining provider's own customers, before and after the port
@@ -70,6 +74,9 @@ func (p *port) call(at time.Time) *sipedge.CallOrigin {
 	network := p.rng.IntN(len(p.knows))
 	c.Network, c.Signed = fmt.Sprintf("carrier%d.example", network), network%2 == 0
 	if at.Before(p.knows[network]) { // it asks the old side, which sends the call on
+		if !p.dropped.IsZero() && !at.Before(p.dropped) {
+			return nil
+		}
 		c.Trunk, c.Provider = "north", "generic"
 		c.Forwarded = p.rng.IntN(2) == 0
 	}
@@ -83,7 +90,9 @@ func (p *port) run(calls int) (met time.Time) {
 	from := began.Add(-armedBefore)
 	for i := range calls {
 		at := from.Add(time.Duration(i) * (armedBefore + windowLasts) / time.Duration(calls))
-		w.Add("c-7", p.call(at), leaves, met.IsZero())
+		if c := p.call(at); c != nil {
+			w.Add("c-7", c, leaves, met.IsZero())
+		}
 		for len(w.signals) > 0 {
 			s := (<-w.signals).signal
 			s.Seen = true
@@ -96,8 +105,8 @@ func (p *port) run(calls int) (met time.Time) {
 	return met
 }
 
-// No cutover flips before its port is done, whatever the calls of customers, forwarding and
-// late networks look like; and those whose port is done flip.
+// No cutover flips before its port is done, whatever the calls of customers, forwarding, late
+// networks and an early disconnect look like; and those whose port is done flip.
 func TestNoFalseFlip(t *testing.T) {
 	calls, each := 40_000, 2000
 	if text := os.Getenv("EVIDENCE_CALLS"); text != "" {
@@ -120,4 +129,20 @@ func TestNoFalseFlip(t *testing.T) {
 		t.Errorf("%d of %d ports flipped by their calls", flipped, ports)
 	}
 	t.Logf("%d ports, %d calls: %d flipped, %s after the port on average", ports, ports*each, flipped, (waited / time.Duration(max(flipped, 1))).Round(time.Second))
+}
+
+// After an early disconnect only on-net and forwarded calls arrive. That nothing comes the old way
+// any more proves no port; the cutover flips once networks bring their calls themselves.
+func TestAnEarlyDisconnectProvesNoPort(t *testing.T) {
+	for seed, before := range []time.Duration{time.Minute, time.Hour, 6 * time.Hour, 2 * armedBefore} {
+		p := newPort(uint64(seed))
+		p.done = began.Add(2 * time.Hour)
+		p.dropped = p.done.Add(-before)
+		for i := range p.knows {
+			p.knows[i] = p.done
+		}
+		if met := p.run(2000); met.Before(p.done) {
+			t.Errorf("disconnected %s before the port at %s: flipped at %s", before, p.done, met)
+		}
+	}
 }
