@@ -24,9 +24,24 @@ func (c *Carrier) Changed() []string {
 	return slices.Clone(c.changed)
 }
 
-// change answers as the documentation of actions/activate and of PATCH /portouts/{id}/{status}
-// of Telnyx, of activationStatus of Bandwidth and of activate of Sinch says: nothing is active
-// yet.
+// change accepts a request that changes something; no number is active yet when it answers. Sources:
+//
+//   - Telnyx waits for actions/activate when activation_type is on-demand:
+//     https://developers.telnyx.com/docs/numbers/porting/on-demand-activations
+//   - Telnyx answers with an activation job that begins as created: portingorderaction.go and
+//     portingorderactivationjob.go of team-telnyx/telnyx-go at 3972505b
+//   - Telnyx takes the answer to a port-out as PATCH /portouts/{id}/{status}:
+//     https://developers.telnyx.com/docs/numbers/porting/port-out-quickstart
+//   - Bandwidth activates toll-free numbers by activationStatus:
+//     https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone-portins/tollFreeAutomationPortIn
+//   - Sinch activates by POST activate with groupIds: skills/sinch-porting-api/SKILL.md of sinch/skills at 21872f59
+//
+// Assumed, and not confirmed by a source:
+//
+//   - An empty ActivationStatus asks Bandwidth to activate at once.
+//   - Every carrier answers 202 to POST and 200 to other methods, with Telnyx's activation job as the body.
+//   - Every carrier declines with 422 and Telnyx's error 10015, and answers 400 to a body that it cannot read.
+//   - A second actions/activate makes a second job. Paths, dates and hours are not checked.
 func (c *Carrier) change(w http.ResponseWriter, r *http.Request) {
 	var body struct {
 		Reason   string

@@ -27,9 +27,21 @@ func (c *Carrier) SetLine(number string, l Line) {
 	c.lines[number] = l
 }
 
-// portable answers questions about numbers as the documentation of the carriers shows it:
-// portability_checks and number_lookup of Telnyx, lnpchecker of Bandwidth, portabilityChecks of
-// Sinch, Porting/Portability of Twilio. It is false when the request is another one.
+// portable answers questions about numbers. It is false when the request is another one. Sources:
+//
+//   - Telnyx's portability_checks: https://developers.telnyx.com/api-reference/phone-number-porting/run-a-portability-check.md
+//   - Telnyx's number_lookup: numberlookup.go of team-telnyx/telnyx-go at 3972505b
+//   - Bandwidth's portability check: https://dev.bandwidth.com/docs/numbers/porting/port-ins/check-portability
+//   - Sinch's portabilityChecks and its fields: skills/sinch-porting-api/SKILL.md of sinch/skills at 21872f59
+//   - Twilio's Porting/Portability: https://www.twilio.com/docs/phone-numbers/port-in/portability-api
+//   - Twilio's fields: rest/numbers/v1/model_numbers_v1_porting_portability.go of twilio-go v1.31.0
+//
+// Assumed, and not confirmed by a source:
+//
+//   - A number without a Line is portable, and every portable number is fast_portable at Telnyx.
+//   - The reason is an empty string for a portable number, and free text for another.
+//   - Bandwidth blocks a number by its rate center alone, and supports every losing carrier with an interval of 5 days.
+//   - A request has any count of numbers within 64 KiB; one that cannot be read gets 400.
 func (c *Carrier) portable(w http.ResponseWriter, r *http.Request) bool {
 	at := r.URL.Path
 	_, one, lookup := strings.Cut(at, "/number_lookup/")

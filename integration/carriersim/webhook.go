@@ -23,8 +23,25 @@ type Hook struct {
 	PortOut bool               // about numbers that leave (Telnyx)
 }
 
-// Request is a webhook about an order, signed at an instant as the carrier documents it.
-// The bodies are cut down to what names the order.
+// Request is a webhook about an order, signed at an instant in the carrier's way.
+// The bodies are cut down to what names the order. Sources:
+//
+//   - Telnyx signs "timestamp|body" with Ed25519, and may send events twice and out of order:
+//     https://developers.telnyx.com/docs/development/api-fundamentals/webhooks
+//   - Telnyx's porting_order.status_changed: https://developers.telnyx.com/docs/numbers/porting/port-in-notifications
+//   - Telnyx's portout.status_changed: https://developers.telnyx.com/docs/numbers/porting/port-out-notifications
+//   - Bandwidth's notification of an order: https://dev.bandwidth.com/docs/numbers/webhooks/orderWebhook
+//   - Bandwidth signs the body with an HMAC: https://dev.bandwidth.com/docs/account/subscriptions-2
+//   - Sinch sends ORDER_UPDATED, with basic or bearer authentication: https://developers.sinch.com/docs/numbers/api-reference/porting
+//   - Twilio's PortInPhoneNumberCompleted: https://www.twilio.com/docs/phone-numbers/port-in/porting-webhooks
+//   - Twilio signs the URL with HMAC-SHA1 under the auth token: https://www.twilio.com/docs/usage/webhooks/webhooks-security
+//   - Twilio adds the hash of a JSON body as bodySHA256: client/request_validator.go of twilio-go v1.31.0
+//
+// Assumed, and not confirmed by a source:
+//
+//   - The name of Bandwidth's header, SHA-256 and base64 in it, and basic authentication in its place.
+//   - The names of the fields in Sinch's and Twilio's bodies. An edge only looks for the order's number.
+//   - A carrier of kind other behaves like Sinch.
 func (h *Hook) Request(url, order string, at time.Time) (*http.Request, error) {
 	body := fmt.Sprintf(`{"event":"ORDER_UPDATED","orderId":"%s"}`, order)
 	switch {

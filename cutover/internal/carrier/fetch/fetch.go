@@ -2,6 +2,10 @@
 //
 // What comes back is a stranger's: answers are bounded in size, number and time, no redirect
 // is followed, and credentials go to the configured host alone.
+//
+// No carrier's client library is used. twilio-go (v1.31.0) would replace two GET requests to one
+// of four carriers, but its porting calls take no context and its errors leave out Retry-After,
+// and an edge needs both to stop promptly and to pace its polls.
 package fetch
 
 import (
