@@ -40,7 +40,7 @@ defaults: { legacy: old, speakops: new }
 media: { address: 127.0.0.1 }
 `
 
-func parse(t *testing.T, text string) *configs.Edge {
+func parse(t testing.TB, text string) *configs.Edge {
 	t.Helper()
 	cfg, _, err := configs.Parse("edge.yaml", []byte(text), func(string) (string, bool) { return "", false }, os.ReadFile)
 	if err != nil {
@@ -49,7 +49,7 @@ func parse(t *testing.T, text string) *configs.Edge {
 	return cfg
 }
 
-func setup(t *testing.T, text string) *Setup {
+func setup(t testing.TB, text string) *Setup {
 	t.Helper()
 	s, err := SetupOf(parse(t, text))
 	if err != nil {

@@ -34,7 +34,7 @@ const (
 	repented    = called + 9 // the same, from the day after the port on
 )
 
-func newWeek(t *testing.T, s *Setup, seed uint64) *week {
+func newWeek(t testing.TB, s *Setup, seed uint64) *week {
 	zone, err := time.LoadLocation("America/New_York")
 	if err != nil {
 		t.Fatal(err)
