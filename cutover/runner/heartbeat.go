@@ -53,6 +53,9 @@ type Beat struct {
 	Held     int              `json:"held,omitempty"`
 	Writer   bool             `json:"writer,omitempty"` // it may write number records
 
+	// Rates are Sides per second, lately. Earlier releases tell none.
+	Rates map[string]float64 `json:"calls_per_second,omitempty"`
+
 	Routes map[routing.RouteID]RouteHealth `json:"routes,omitempty"`
 
 	// Tests are this edge's test calls to the new side of cutovers that have flipped.
@@ -88,7 +91,10 @@ type Spread struct {
 func (s *Spread) String() string { return fmt.Sprintf("%d of %d", s.Have, s.Of) }
 
 // heartbeat tells the fleet of this edge.
-type heartbeat struct{ *state }
+type heartbeat struct {
+	*state
+	rates callRates // of the goroutine that beats
+}
 
 // beats tells the fleet of this edge every second, and at once when what is in
 // force changes: an operator is told "armed" by these.
@@ -113,6 +119,7 @@ func (h *heartbeat) beats(ctx context.Context) error {
 
 func (h *heartbeat) tell(ctx context.Context) error {
 	b := h.Beat()
+	b.Rates = h.rates.add(time.Now(), b.Sides)
 	text, err := json.Marshal(b)
 	if err != nil {
 		return fmt.Errorf("heartbeat: %w", err)

@@ -83,13 +83,16 @@ func (f *fleetService) shownEdge(b *runner.Beat, s *ledger.Status) admin.FleetEd
 }
 
 // beatHistory makes rates of counters: it remembers one earlier heartbeat of
-// every edge.
+// every edge that tells no rates itself.
 type beatHistory struct {
 	mu   sync.Mutex
 	last map[cutover.MemberID][2]runner.Beat // the older first
 }
 
 func (h *beatHistory) rates(b *runner.Beat) (legacy, speakops, refused float64) {
+	if b.Rates != nil {
+		return b.Rates["legacy"], b.Rates["speakops"], b.Rates["refused"]
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.last == nil || len(h.last) > 1000 {
