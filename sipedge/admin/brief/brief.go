@@ -135,6 +135,15 @@ func watched(w *admin.Watch, dark bool) (all []Bit) {
 	return all
 }
 
+// Verdict is what the watch has found of the new side, without its figures. Its class is good,
+// soft, warn or bad. It is zero unless the cutover is flipped and was judged.
+func Verdict(c *admin.Cutover) Bit {
+	if c.Phase != "flipped" || c.Watch == nil {
+		return Bit{}
+	}
+	return found(c.Watch)[0]
+}
+
 // found is the verdict on the new side. Its count of customers' calls since the flip is left
 // out: it ends with the watch, and the sentence of the brief has the one of now.
 func found(w *admin.Watch) []Bit {

@@ -115,6 +115,10 @@ func tellAll(n *night) *cutoverPage {
 		State: stateOf(c), Alone: n.Calls.Alone, now: now, drawn: &drawn{},
 		Sides: b.Calls, Alarms: b.Alarms, Todo: b.Todo, Sentence: b.Sentence, Watched: b.Watched, Accepted: b.Accepted, Late: b.Late, Place: brief.PlaceOf(zone),
 	}
+	if brief.Verdict(c).Class == "bad" && brief.DarkOf(n.Edges, sides[1].Word) == "" {
+		// A side that answers and does not work is as urgent as a dark one.
+		p.Alarms, p.Watched = append([][]bit{b.Watched}, b.Alarms...), nil
+	}
 	p.Networks, p.LateMore = lateRows(n.Networks, brief.LateFrom(c), now, zone)
 	if !flip.IsZero() && c.Phase != "cancelled" {
 		p.Clock = &countdown{Flip: flip.UnixMilli(), Text: brief.Signed(now.Sub(flip)), When: brief.Both(flip, now, zone)}

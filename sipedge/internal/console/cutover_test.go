@@ -1,6 +1,7 @@
 package console
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -125,7 +126,8 @@ func TestWhatIsFoundOfTheNewSideIsSaid(t *testing.T) {
 		if finding == "broken" {
 			n.Cutover.Watch.Rollback = "acts"
 		}
-		if got := read(tell(n, admin.Person{}).Watched); got != want {
+		p := tell(n, admin.Person{})
+		if got := read(slices.Concat(p.Alarms...)) + read(p.Watched); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

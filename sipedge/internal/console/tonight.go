@@ -169,11 +169,15 @@ func rowOf(c *admin.Cutover, o *admin.Order, edges []admin.FleetEdge, by admin.P
 	case "cancelled", "rolled_back", "settled":
 		r.Light = "soft"
 	case "armed", "flipped":
-		holder := sides[1]
+		holder, verdict := sides[1], brief.Verdict(c)
 		if why := brief.DarkOf(edges, holder.Word); why != "" {
 			r.Light, r.Why, r.Main = "bad", holder.Name+" is dark: "+why, true
+		} else if verdict.Class == "bad" {
+			r.Light, r.Why, r.Main = "bad", verdict.Text, true
 		} else if missing := len(brief.Live(edges)) - brief.Ready(edges); missing > 0 {
 			r.Light, r.Why, r.Main = "bad", brief.Are(missing, "edge")+" not ready", true
+		} else if verdict.Class == "warn" {
+			r.Light, r.Why = "warn", verdict.Text
 		}
 	}
 	return r
