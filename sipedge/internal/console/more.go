@@ -80,6 +80,7 @@ type orderPage struct {
 	orderRow
 	Road     []stop
 	Facts    []fact
+	Details  orderDetails
 	Wrong    []admin.OrderException
 	Correct  []brief.Todo // what a carrier or a porting desk would stumble over
 	Planned  string       // the page of the cutover that it keeps from being armed
@@ -112,7 +113,7 @@ func (c *Console) order(v *visit) error {
 		return v.ctx().Err()
 	}
 	now := time.Now()
-	p := &orderPage{orderRow: orderRowOf(&o, now), Wrong: o.Exceptions}
+	p := &orderPage{orderRow: orderRowOf(&o, now), Wrong: o.Exceptions, Details: detailsOf(&o, now)}
 	if w, ok := wantedOf(&o, now); ok {
 		p.Wanted, p.Reasons, p.Answers = &w, o.PortOut.Reasons, v.may(admin.Operator)
 	}
@@ -132,6 +133,7 @@ func (c *Console) order(v *visit) error {
 			p.Facts = append(p.Facts, f)
 		}
 	}
+	p.Correct = append(p.Correct, p.Details.Failed...)
 	if x := o.CarrierOrder; x != nil && x.Problem != "" {
 		p.Correct = append(p.Correct, brief.Todo{Text: brief.Upper(x.Problem), Do: "Its carrier is " + x.Carrier + ", and calls it " + x.ID + "."})
 	}
