@@ -91,6 +91,9 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 	return r, true
 }
 
+// ActionOf is the action that an entry asks for or approves; "" for other entries.
+func ActionOf(e *admin.JournalEntry) string { return detailOf(e).Action }
+
 // detail is what the entries of many kinds have in their detail.
 type detail struct {
 	Action  string `json:"action"`

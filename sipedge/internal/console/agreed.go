@@ -28,6 +28,9 @@ func agreements(n *night, b *brief.Brief) (all []agreement) {
 		x := agreement{By: a.By, What: "agreed at " + brief.Dayed(a.At.Truncate(time.Second), now, b.Zone) + " to "}
 		numbers, done := brief.Counted(c.Count, "number"), strings.HasPrefix(a.Void, used)
 		switch {
+		case done && a.Action == "arm" && changedAfter(n.Past, a.At):
+			x.What, done = x.What+"the plan as it was then", false
+			x.Since = "Since then somebody has edited it or asked for a new time for the flip. Arming again needs a new approval."
 		case a.Void != "" && !done:
 			x.What += map[string]string{"arm": "an earlier version of this plan", "rollback": "a rollback"}[a.Action]
 			x.Since = "It does not count: " + a.Void + "."
@@ -50,6 +53,14 @@ func agreements(n *night, b *brief.Brief) (all []agreement) {
 		all = append(all, x)
 	}
 	return all
+}
+
+// changedAfter says that the journal has an edit of the plan, or a request for another time, after
+// an instant. The API calls every approval from before the arming used, whatever it was for.
+func changedAfter(past []admin.JournalEntry, at time.Time) bool {
+	return slices.ContainsFunc(past, func(e admin.JournalEntry) bool {
+		return e.At.After(at) && (e.Kind == "planned" || e.Kind == "asked" && slices.Contains([]string{"move", "flip"}, brief.ActionOf(&e)))
+	})
 }
 
 // armedWithApproval says that an approval was used up by arming.

@@ -140,7 +140,10 @@ func (c *Console) proposed(v *visit, p *askPage, action string, x *admin.Cutover
 	if err != nil {
 		return err
 	}
-	p.Warnings = lint.Findings
+	if p.Warnings = lint.Findings; len(p.Warnings) > 0 {
+		// On a telephone the button is in reach before the warnings are in sight.
+		p.Facts = slices.Insert(p.Facts, 0, fact{"Warnings", brief.Thousands(len(p.Warnings)) + ", see below", "warn"})
+	}
 	if action == "arm" {
 		p.Rehearsal = rehearsalOf(v, p.ID, x)
 	}
@@ -175,6 +178,15 @@ func suggested(c *admin.Cutover) string {
 	return at.In(brief.ZoneOf(c.Zone)).Format("2006-01-02T15:04")
 }
 
+// keptReady says how long the old side stays ready. That time counts from the flip, so it ends
+// sooner than planned when somebody flips now.
+func keptReady(c *admin.Cutover, action string, now time.Time) string {
+	if flip := brief.FlipOf(c); action == "flip" && !flip.IsZero() {
+		return "kept ready for " + brief.SpanText(c.Return.Sub(flip)) + " after the flip"
+	}
+	return "kept ready until " + brief.Both(*c.Return, now, brief.ZoneOf(c.Zone))
+}
+
 // told begins what the API says of a change, and the facts and the lead of the page have said.
 var told = []string{"order ", "it flips at 2", "the flip that lies ahead", "calls go back to ", "it has not flipped yet"}
 
@@ -207,7 +219,7 @@ func (p *askPage) propose(x *admin.Proposal, c *admin.Cutover, o *admin.Order, n
 		p.Facts = append(p.Facts, fact{"When", "at once: " + x.Earliest, ""})
 	}
 	if c.Return != nil && (x.Action == "rollback" || x.Action == "arm" || x.Action == "flip") {
-		p.Facts = append(p.Facts, fact{"Way back", "kept ready until " + brief.Both(*c.Return, now, zone), ""})
+		p.Facts = append(p.Facts, fact{"Way back", keptReady(c, x.Action, now), ""})
 	}
 	if c.Rehearsed != nil && x.Action == "arm" {
 		p.Facts = append(p.Facts, fact{"Rehearsed", "passed " + brief.SpanText(now.Sub(*c.Rehearsed)) + " ago", "good"})

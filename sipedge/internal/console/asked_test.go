@@ -54,6 +54,15 @@ func TestNumbersThatSomebodyElseWantsComeFirst(t *testing.T) {
 	}
 }
 
+func TestTheWayBackCountsFromAnEarlyFlip(t *testing.T) {
+	n := nightOf("armed", -time.Hour)
+	until := n.Read.Add(5 * time.Hour)
+	n.Cutover.Return = &until
+	if got := keptReady(&n.Cutover, "flip", n.Read); got != "kept ready for 4 h after the flip" {
+		t.Error(got)
+	}
+}
+
 func TestWhoCanApproveIsNamed(t *testing.T) {
 	if got := whoApproves([]string{"anna", "bo", "cy"}, "anna", "cy"); got != "Who can approve it: bo." {
 		t.Error(got)

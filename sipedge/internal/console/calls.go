@@ -151,6 +151,9 @@ func asked(r *http.Request) url.Values {
 			query.Set(name, value)
 		}
 	}
+	if digits := digitsOf(query.Get("number")); isNumber(digits) {
+		query.Set("number", digits) // pages write numbers in groups, and people copy them
+	}
 	return query
 }
 

@@ -253,7 +253,7 @@ func (c *Console) showProblem(v *visit, err error) {
 	}
 	// A store that was slow once must not leave somebody before a dead page.
 	again := v.r.Method == http.MethodGet && (p.Status == http.StatusServiceUnavailable || p.Status == http.StatusGatewayTimeout)
-	if err := c.render(v, p.Status, "problem.html", frame{Title: "That did not work", Again: again, Page: p}); err != nil {
+	if err := c.render(v, p.Status, "problem.html", frame{Title: "That did not work", Again: again, Bare: v.api == nil, Page: p}); err != nil {
 		c.Log.Error("a page of the console failed", "path", v.r.URL.Path, "error", err)
 		http.Error(v.w, "this page failed; the edge's log says why", http.StatusInternalServerError)
 	}

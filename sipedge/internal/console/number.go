@@ -160,11 +160,12 @@ func (c *Console) override(v *visit) error {
 	fields := map[string]string{"override": "", "override_from": "", "override_until": "", "override_reason": "", "override_author": ""}
 	told := "The override has ended."
 	if to != "" {
+		// The store chooses the beginning: it refuses one that is sooner than every edge can know it.
 		fields = map[string]string{
-			"override": to, "override_from": now.Format(time.RFC3339), "override_until": now.Add(time.Hour).Format(time.RFC3339),
+			"override": to, "override_from": "", "override_until": now.Add(time.Hour).Format(time.RFC3339),
 			"override_reason": strings.TrimSpace(v.r.PostForm.Get("reason")),
 		}
-		told = "For an hour: " + brief.Plain(to) + "."
+		told = "For an hour: " + brief.Plain(to) + ". It begins within seconds, on every edge at once."
 	}
 	if _, err := v.api.SetNumber(v.ctx(), number, admin.NumberChange{Fields: fields}, 0); err != nil {
 		return err

@@ -25,9 +25,10 @@ func wantedOf(o *admin.Order, now time.Time) (wantedRow, bool) {
 	if w == nil || slices.Contains([]string{"refused", "released"}, w.State) {
 		return wantedRow{}, false
 	}
+	says, _, _ := strings.Cut(w.Says, ": cutoverctl ") // the page has buttons for these commands
 	r := wantedRow{ID: o.Order, Who: cmp.Or(o.CustomerAssignment, o.Order), Href: orderPath(o.Order), Until: w.Until.UnixMilli(),
 		What: brief.Counted(o.Count, "number") + " wanted by " + cmp.Or(o.GainingProvider, "another carrier"), At: brief.Dayed(w.Until, now, time.UTC) + " UTC",
-		Says: w.Says, Class: "warn"}
+		Says: brief.Upper(says), Class: "warn"}
 	if w.State == "lapsed" || w.Failed != "" || w.Until.Sub(now) < 12*time.Hour {
 		r.Class = "bad"
 	}
