@@ -274,6 +274,7 @@ func (b *browser) shots(name string) {
 	if *shotsIn == "" {
 		return
 	}
+	defer b.do(chromedp.EmulateViewport(evaluate[int64](b, "innerWidth"), 900))
 	for _, wide := range []int64{380, 800, 1400} {
 		b.do(chromedp.EmulateViewport(wide, 900))
 		png, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))

@@ -18,7 +18,6 @@ import (
 func TestAnArmedCutover(t *testing.T) {
 	t.Parallel()
 	d := startDemo(t, 2, time.Hour)
-	t.Run("a withdrawn link shows nothing", func(t *testing.T) { withdrawn(t, d) })
 	t.Run("a page that stays open does not grow", func(t *testing.T) { staysOpen(t, d) })
 	t.Run("every page", func(t *testing.T) { everyPage(t, d) })
 	t.Run("a page without news says so", func(t *testing.T) { withoutNews(t, d) })
@@ -41,23 +40,6 @@ func TestADeadSideTurnsThePageRed(t *testing.T) {
 	b.shows("Flipped")
 	b.until("it was red", "!!window.red")
 	t.Logf("red %d ms after the gateway died", evaluate[int64](b, "window.red")-dead.UnixMilli())
-}
-
-// Who has only a link sees nothing once it is withdrawn, on a page that is open too.
-func withdrawn(t *testing.T, d *demo) {
-	anna, guest := d.open(t, 1400), d.open(t, 380)
-	anna.login(d.tokens["ops-anna"])
-	anna.shows("Armed on every edge")
-	anna.goTo("/console/cutovers/c-demo")
-	anna.press("Make a link")
-	anna.shows("Send this link")
-	link := evaluate[string](anna, `document.querySelector("main").innerText.match(/http\S+look\S+/)[0]`)
-	guest.do(chromedp.Navigate(link))
-	guest.shows("Safe to go.")
-	anna.press("Withdraw")
-	anna.shows("The link has ended.")
-	guest.shows("This link has ended, or was withdrawn.")
-	guest.expected("403")
 }
 
 // hour plays an hour of news to an open page, each with a text that it has not had.

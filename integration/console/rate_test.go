@@ -27,12 +27,11 @@ import (
 // perSecond is how many calls SIPp places: ten thousand a minute.
 const perSecond = 167
 
-// busyEdge is one edge between SIPp callers and gateways, with a cutover of ten numbers that
-// is armed. Anna may flip it at once.
-func busyEdge(t *testing.T) (*lab.Lab, *demo) {
+// portingLab has Anna, Bo, ten numbers and the file of a plan that ports them. No edge runs yet.
+func portingLab(t *testing.T) (l *lab.Lab, d *demo, plan string) {
 	t.Helper()
-	d := &demo{tokens: map[string]string{"ops-anna": admin.NewToken(), "ops-bo": admin.NewToken()}, out: &output{}}
-	l := lab.New(t,
+	d = &demo{tokens: map[string]string{"ops-anna": admin.NewToken(), "ops-bo": admin.NewToken()}, out: &output{}}
+	l = lab.New(t,
 		lab.Edit{Old: "  listen: \"127.0.0.1:8080\"\n", New: fmt.Sprintf("  listen: \"127.0.0.1:8080\"\n  tokens:\n    - { name: ops-anna, role: operator, hash: \"%s\" }\n    - { name: ops-bo, role: approver, hash: \"%s\" }\n",
 			admin.Hash(d.tokens["ops-anna"]), admin.Hash(d.tokens["ops-bo"]))},
 		lab.Edit{Old: "  prefix: lab\n", New: "  prefix: lab\n  writer: { username: default }\n"})
@@ -43,7 +42,7 @@ func busyEdge(t *testing.T) (*lab.Lab, *demo) {
 	}
 	at := time.Now().Add(40 * time.Minute).UTC()
 	wall := func(after time.Duration) string { return at.Add(after).Format("2006-01-02T15:04:05") }
-	plan := filepath.Join(l.Dir, "order.yaml")
+	plan = filepath.Join(l.Dir, "order.yaml")
 	for file, text := range map[string]string{numbers: text, plan: fmt.Sprintf(`zone: UTC
 order:
   { id: o-1007, kind: port_in, number_type: local, numbers: [ "+12025550160 - +12025550169" ], scope: full,
@@ -59,9 +58,16 @@ cutover:
 		}
 	}
 	l.ImportFile(numbers)
-	edge := l.Serve("edge")
 	d.at = fmt.Sprintf("127.0.0.1:%d", l.Port("8080"))
-	d.pid = edge.PID()
+	return l, d, plan
+}
+
+// busyEdge is one edge between SIPp callers and gateways, with a cutover of ten numbers that
+// is armed. Anna may flip it at once.
+func busyEdge(t *testing.T) (*lab.Lab, *demo) {
+	t.Helper()
+	l, d, plan := portingLab(t)
+	d.pid = l.Serve("edge").PID()
 	as := func(who string, args ...string) string {
 		t.Helper()
 		out, code := l.CutoverctlAs(d.tokens[who], args...)
