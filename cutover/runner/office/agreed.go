@@ -24,12 +24,20 @@ type agreed struct {
 	Losing  string       `json:"losing"`
 	Gaining string       `json:"gaining"`
 	When    string       `json:"when"`
+	Back    string       `json:"rollback,omitempty"`
 }
 
 func agreedNow(p *order.Proposal, o *order.Order, plan *order.Plan) agreed {
 	a := agreed{Digest: p.Digest(), Count: len(o.Numbers), Numbers: hashOf(o.Numbers), Losing: string(o.LosingProvider), Gaining: string(o.GainingProvider), When: plan.At.String()}
 	if plan.At.IsZero() {
 		a.When = string(plan.Mode) + ", between " + plan.WindowOpen.String() + " and " + plan.WindowClose.String()
+	}
+	a.Back = "by people"
+	if within := plan.Rollback.Within; within != 0 {
+		a.Back += " within " + within.String()
+	}
+	if auto := plan.Rollback.Auto; auto != nil {
+		a.Back += " or by itself within " + auto.Within.String()
 	}
 	return a
 }
@@ -55,6 +63,9 @@ func (a *agreed) since(was *agreed) (says []string) {
 	say("it flips at", a.When, was.When)
 	say("the numbers come from", a.Losing, was.Losing)
 	say("they go to", a.Gaining, was.Gaining)
+	if was.Back != "" {
+		say("a rollback is planned", a.Back, was.Back)
+	}
 	switch {
 	case a.Count != was.Count:
 		says = append(says, fmt.Sprintf("it moves %d numbers, and moved %d", a.Count, was.Count))
@@ -62,7 +73,7 @@ func (a *agreed) since(was *agreed) (says []string) {
 		says = append(says, "some of the numbers are others")
 	}
 	if says == nil {
-		says = []string{"numbers, time and carriers are the same; papers, warnings or the revision of the fleet are not"}
+		says = []string{"numbers, time and carriers are the same; papers, warnings, other parts of the plan or the revision of the fleet are not"}
 	}
 	return says
 }

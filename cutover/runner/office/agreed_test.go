@@ -30,6 +30,11 @@ func TestAProposalSaysWhatChangedSinceItWasApproved(t *testing.T) {
 	if s := since(); len(s) != 1 || !strings.HasPrefix(s[0], "it flips at ") || !strings.Contains(s[0], ", and was ") {
 		t.Errorf("the time was edited: %q", s)
 	}
+	h.more = `,"watch":{"test_numbers":["+12025550000"]},"rollback":{"auto":{"within":"30m"}}`
+	h.plans(at)
+	if s := since(); len(s) != 1 || s[0] != "a rollback is planned by people or by itself within 30m0s, and was by people" {
+		t.Errorf("a rule that rolls back was added: %q", s)
+	}
 }
 
 func TestTheLastRehearsalIsKept(t *testing.T) {
