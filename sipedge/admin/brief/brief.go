@@ -369,7 +369,7 @@ func sentence(k *Known, b *Brief) []Bit {
 			s = append(s, Say(", %s busy or not answered", Thousands(since.Busy)))
 		}
 		if up := since.Calls - since.Answered - since.Busy - since.Failed; up > 0 {
-			s = append(s, Say(", %s ringing", Thousands(up)))
+			s = append(s, Say(", %s being set up", Thousands(up)))
 		}
 		s = append(s, Say("."))
 		if lateCalls(&k.Calls, sides[0], b.Flip) == 0 {

@@ -19,7 +19,7 @@ var happened = map[string]struct{ text, class string }{
 	"rehearsed":             {"rehearsed it", ""},
 	"approved":              {"approved it", ""},
 	"asked":                 {"asked for a change", ""},
-	"arm_started":           {"asked every edge to arm it", ""},
+	"arm_started":           {"sent the plan to every edge", ""},
 	"arm_committed":         {"armed it: every edge has it on disk", "good"},
 	"arm_failed":            {"could not arm it", "bad"},
 	"cutover_cancelled":     {"cancelled the flip", "warn"},

@@ -248,6 +248,9 @@ func deeds(c *admin.Cutover, sides [2]side, by admin.Person, flip, now time.Time
 		case "move":
 			d.Label = "Move"
 			d.Says = "To another time between " + at(c.Open) + " and " + at(c.Close) + "."
+			if now.After(c.Open) {
+				d.Says = "To another time until " + at(c.Close) + "."
+			}
 		case "cancel":
 			d.Label = "Cancel"
 			d.Says = numbers + " stay with " + sides[0].Name + ". It can be armed again."

@@ -257,7 +257,7 @@ type journalPage struct {
 }
 
 type journalRow struct {
-	At, Who, Kind, Cutover, Href, Detail string
+	At, Who, Kind, Cutover, Href, Says, Detail string
 }
 
 func (c *Console) journal(v *visit) error {
@@ -273,6 +273,9 @@ func (c *Console) journal(v *visit) error {
 		e := &all[i]
 		who, _, _ := strings.Cut(e.Who, "~") // an edge, without the name of its data folder
 		r := journalRow{At: e.At.UTC().Format("2 Jan 15:04:05.000"), Who: who, Kind: brief.Plain(e.Kind), Cutover: cmp.Or(e.Cutover, e.Order)}
+		if h, ok := brief.HappenedIn(e); ok {
+			r.Says = strings.TrimSpace(h.Who + " " + h.Text)
+		}
 		if e.Cutover != "" {
 			r.Href = cutoverPath(e.Cutover)
 		}

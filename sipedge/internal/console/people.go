@@ -215,7 +215,8 @@ func (c *Console) loginForm(w http.ResponseWriter, code int, p loginPage) {
 // are opened by whatever looks at a message before its reader does.
 func (c *Console) login(w http.ResponseWriter, r *http.Request) {
 	now := time.Now()
-	pass, ok := admin.Pass{}, false
+	var pass admin.Pass
+	var ok bool
 	page := loginPage{Next: r.PostFormValue("next")}
 	if code := r.PostFormValue("code"); code != "" {
 		page.Wrong = "This link has been used, or is older than an hour. Log in with your token."
