@@ -96,7 +96,7 @@ func TestTestcallSeries(t *testing.T) {
 	l, _ := lab.Open(t, anchorEdits...)
 	gateway := l.Gateway("legacy-a", "uas_echo", 6, "-rtp_echo")
 	text, code := l.Cutoverctl("testcall", legacyNumber, "--via", fmt.Sprintf("127.0.0.1:%d", l.Port("5060")), "--json",
-		"--count", "6", "--every", "100ms", "--talk", "1200ms", "--expect-echo", "--max-jitter", "1s")
+		"--count", "6", "--every", "100ms", "--talk", "3500ms", "--expect-echo", "--max-jitter", "1s")
 	var s struct {
 		Calls   []testcall.Report
 		Summary struct{ Calls, Passed int }
@@ -206,7 +206,7 @@ func TestTestcallHearsEveryLine(t *testing.T) {
 				return r.Media.Codec == "PCMA" && math.Abs(r.Media.Tone.Level) < 0.5 && r.Media.Sent.Far != nil
 			}},
 			"silence":  {nil, func(r *testcall.Report) bool { return r.Media.Heard.Packets > 50 && r.Media.Heard.Sound == 0 }},
-			"echo":     {[]string{"--expect-echo", "--dtmf", "7", "--expect-dtmf"}, func(r *testcall.Report) bool { return r.Media.Echo.Marks > 0 }},
+			"echo":     {[]string{"--expect-echo", "--dtmf", "7", "--expect-dtmf", "--talk", "4s"}, func(r *testcall.Report) bool { return r.Media.Echo.Marks > 0 }},
 			"readback": {[]string{"--dtmf", "190*", "--expect-dtmf", "--talk", "5s"}, func(r *testcall.Report) bool { return r.Media.DTMF.Told == "190*" }},
 			"meter":    {[]string{"--dtmf", "#", "--talk", "5s"}, func(r *testcall.Report) bool { return r.Media.DTMF.Told == "000" }},
 			"announce-404": {[]string{"--expect-code", "404"}, func(r *testcall.Report) bool {
@@ -215,7 +215,7 @@ func TestTestcallHearsEveryLine(t *testing.T) {
 			"ring":       {[]string{"--ring", "1s", "--expect-code", "487"}, func(r *testcall.Report) bool { return r.GaveUp && r.Media == nil }},
 			"busy":       {[]string{"--expect-code", "486"}, func(r *testcall.Report) bool { return r.Media == nil }},
 			"reject-603": {[]string{"--expect-code", "603"}, func(r *testcall.Report) bool { return !r.Answered() }},
-			"echo.answer-after-1": {[]string{"--expect-echo"}, func(r *testcall.Report) bool {
+			"echo.answer-after-1": {[]string{"--expect-echo", "--talk", "4s"}, func(r *testcall.Report) bool {
 				return time.Duration(r.Setup-r.PostDialDelay) > 900*time.Millisecond // RFC 3261: 180 first, 200 a second later
 			}},
 			"silence.hangup-after-1": {[]string{"--talk", "20s"}, func(r *testcall.Report) bool { return r.HungUpBy == "callee" }},

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -27,6 +28,11 @@ func TestEdgesGoOn(t *testing.T) {
 		for _, e := range edges {
 			e.UntilReady()
 		}
+		// Edges serve by their journals at once. The store, which has restarted, waits for their reports.
+		lab.Until(t, time.Minute, "the store to be recovered", func() bool {
+			out, _ := benches[0].CutoverctlAs(anna, "store", "--json")
+			return strings.Contains(out, `"recovered": true`)
+		})
 		does := func(args ...string) string {
 			t.Helper()
 			out, code := benches[0].CutoverctlAs(anna, args...)
