@@ -42,11 +42,11 @@ func TestTheSentenceAnswersFirst(t *testing.T) {
 	missing := nightOf("armed", -time.Minute)
 	missing.Edges[1].Ready = false
 	for want, n := range map[string]*night{
-		"Safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant.":                          ahead,
-		"Not safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant. 1 edge is not ready.": missing,
+		"Safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant.":                               ahead,
+		"Not safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant. 1 edge is not ready.":      missing,
 		"12 calls since the flip: 1 failed, 9 answered, 1 busy or not answered, 1 being set up. North has had none of them.": behind,
-		"10 numbers are with SpeakOps. No call has come since the flip.":                                                nightOf("flipped", time.Minute),
-		"10 numbers are back with north. They stay there until somebody arms it again.":                                 nightOf("rolled_back", time.Minute),
+		"10 numbers are with SpeakOps. No call has come since the flip.":                                                     nightOf("flipped", time.Minute),
+		"10 numbers are back with north. They stay there until somebody arms it again.":                                      nightOf("rolled_back", time.Minute),
 	} {
 		if got := read(tell(n, admin.Person{}).Sentence); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)

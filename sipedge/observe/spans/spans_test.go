@@ -214,9 +214,7 @@ func TestBackendDown(t *testing.T) {
 	b.fail = 0
 	b.mu.Unlock()
 	until(t, "spans after all", func() bool { e.Finished(oneCall(Context{})); return len(b.got()) > 0 })
-	if st := e.Stats(); st.Error != "" {
-		t.Errorf("%+v", st)
-	}
+	until(t, "the error to be over", func() bool { return e.Stats().Error == "" }) // the backend has spans before it answers
 }
 
 func TestTraceparent(t *testing.T) {
