@@ -71,6 +71,7 @@ type Parts struct {
 	// is alone.
 	Serves    func() (bool, string)
 	Closely   func() bool // says that a cutover is near, and gateways are probed every second; may be nil
+	OnGateway func()      // told that the health of a gateway has changed; it must not block; may be nil
 	Log       *slog.Logger
 	Net       transport.Net    // nil: the kernel's
 	Locator   gateway.Locator  // how gateways' names are found

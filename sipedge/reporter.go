@@ -289,7 +289,7 @@ func (p *reporter) legSilent(inv *invite, l *leg) {
 	p.found(inv, l, o)
 }
 
-// gatewayChanged logs a gateway's change of state, once.
+// gatewayChanged logs a gateway's change of state, once, and passes it on.
 func (a *alerts) gatewayChanged(c gateway.Change) {
 	level := slog.LevelInfo
 	if c.To == health.Dark {
@@ -306,4 +306,7 @@ func (a *alerts) gatewayChanged(c gateway.Change) {
 		attrs = append(attrs, slog.String("detail", c.Detail))
 	}
 	a.edge.log.LogAttrs(context.Background(), level, "gateway changed", attrs...)
+	if tell := a.edge.parts.OnGateway; tell != nil {
+		tell()
+	}
 }

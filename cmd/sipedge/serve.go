@@ -137,7 +137,7 @@ func serve(ctx context.Context, cfg *configs.Edge, logTo io.Writer, h hooks) err
 		Locator: resolver, Keeper: desk.journal, Adopted: desk.adopted, Metrics: metrics,
 		Encoder: desk.encoder, Decisions: desk.decisions, CDRs: also(spoiled{fleet}, desk.cdrs), OnCall: fleet.telling(h.onCall), OnResult: fleet.ended,
 		OnOrigin: fleet.came, Follows: fleet.follows,
-		Schedules: fleet.Schedule, Serves: fleet.Serves, Closely: fleet.closely,
+		Schedules: fleet.Schedule, Serves: fleet.Serves, Closely: fleet.closely, OnGateway: fleet.BeatSoon,
 	}
 	views.into(&parts, cfg)
 	edge, err := sipedge.New(parts)

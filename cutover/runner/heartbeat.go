@@ -117,6 +117,9 @@ func (h *heartbeat) beats(ctx context.Context) error {
 	}
 }
 
+// BeatSoon sends the next heartbeat without waiting for its second. It does not block.
+func (h *heartbeat) BeatSoon() { nudge(h.beat) }
+
 func (h *heartbeat) tell(ctx context.Context) error {
 	b := h.Beat()
 	b.Rates = h.rates.add(time.Now(), b.Sides)

@@ -204,7 +204,7 @@ func (b *browser) worked() map[string]time.Duration {
 func (d *demo) costs(t *testing.T, b *browser) {
 	t.Helper()
 	const rounds, each = 2, 400
-	// more waits for so many calls; the page counts them once a second, so it is asked right
+	// more waits for so many calls; the page counts them twice a second, so it is asked right
 	// after it has.
 	more := func(calls int) int {
 		t.Helper()

@@ -6,8 +6,9 @@ import (
 	"time"
 )
 
-// lookEvery is how often what screens show is read anew.
-const lookEvery = time.Second
+// lookEvery is how often what screens show is read anew. It adds to the 1.7 to 2.7 s in which
+// probes find a gateway dead.
+const lookEvery = time.Second / 2
 
 // shared reads a thing while somebody looks at it, once for all who do.
 type shared[T any] struct {
