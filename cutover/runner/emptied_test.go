@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/redis/go-redis/v9"
+
+	"github.com/speakops/sipedge/cutover/ledger"
 )
 
 // P2: what a store shows that was emptied may be another clock than the one by which
@@ -13,21 +15,23 @@ import (
 func TestAnEmptiedStoreIsNoFirstClock(t *testing.T) {
 	s := startStore(t)
 	_, records := some(t, 1)
-	e := startMember(t, s, "edge-1", t.TempDir(), records, false)
-	clock := timekeeper{e.opts.Chain.Sampler(), e.state}
+	rdb := redis.NewClient(&redis.Options{Addr: s.addr()})
+	defer rdb.Close()
+	chain, err := ledger.New(rdb, "speakops", ledger.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	clock := timekeeper{chain.Sampler(), new(state)} // no edge runs yet: it would begin a generation at once
 	defer clock.Close()
 	until(t, "a clock, before there was a chain", func() bool {
 		r, err := clock.ReadClock(t.Context())
 		return err == nil && r.Settled
 	})
-	member := startMember(t, s, "edge-2", t.TempDir(), records, true)
+	member := startMember(t, s, "edge-1", t.TempDir(), records, true)
 	until(t, "the edge to serve", func() bool { ok, _ := member.Serves(); return ok })
 	after := timekeeper{member.opts.Chain.Sampler(), member.state}
 	defer after.Close()
 	member.stop()
-	e.stop()
-	rdb := redis.NewClient(&redis.Options{Addr: s.addr()})
-	defer rdb.Close()
 	if err := rdb.FlushAll(t.Context()).Err(); err != nil {
 		t.Fatal(err)
 	}
