@@ -178,10 +178,9 @@ var pong = []byte("\r\n")
 func (l *Layer) framed(f Flow, it frame.Item, stamp int64) {
 	defer l.recoverPanic(f)
 	l.counters.Received[f.Proto].Add(1)
-	l.waited(stamp)
 	m := l.pool.Get().(*message.Message)
 	defer l.pool.Put(m)
-	l.deliver(f, m, it.Verdict, it.Bytes)
+	l.deliver(f, m, it.Verdict, it.Bytes, stamp)
 }
 
 // why names the end of a stream.

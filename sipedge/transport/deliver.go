@@ -42,31 +42,30 @@ func (l *Layer) datagram(m *message.Message, listener uint8, b []byte, from neti
 	if len(b) > l.o.MaxDatagram && v.Action != gate.Drop {
 		v.Action, v.Reason = gate.Refuse, gate.TooLarge
 	}
-	l.waited(stamp)
-	l.deliver(f, m, v, b)
+	l.deliver(f, m, v, b, stamp)
 }
 
 // waited tells how long a message has lain in the kernel. Where the wall clock
 // was stepped in between the answer is nonsense, and nobody hears it.
-func (l *Layer) waited(stamp int64) {
+func (l *Layer) waited(stamp int64, at time.Time) {
 	if stamp == 0 || l.o.Waited == nil {
 		return
 	}
-	at := time.Now()
 	if d := time.Duration(at.UnixNano() - stamp); d >= 0 && d < time.Minute {
 		l.o.Waited(d, at)
 	}
 }
 
 // deliver carries out the gate's verdict on one message.
-func (l *Layer) deliver(f Flow, m *message.Message, v gate.Verdict, b []byte) {
+func (l *Layer) deliver(f Flow, m *message.Message, v gate.Verdict, b []byte, stamp int64) {
+	at := time.Now()
+	l.waited(stamp, at)
 	if v.Action == gate.Drop {
 		if l.counters.Dropped[v.Reason].Add(1); v.Reason != gate.KeepAlive {
 			l.o.Dropped(f, v.Reason)
 		}
 		return
 	}
-	at := time.Now()
 	fault := fault(m.Parse(b[v.Start:v.End]))
 	switch {
 	case fault != nil && fault.Code == 0:

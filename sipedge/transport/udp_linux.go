@@ -5,6 +5,7 @@ package transport
 import (
 	"net"
 	"net/netip"
+	"runtime"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -21,6 +22,9 @@ const (
 	// nap is how long a reader sleeps at most before it looks whether the Layer
 	// closes; shutdown(2) usually wakes it at once.
 	nap = 250 * time.Millisecond
+	// yieldEvery keeps a reader from looking like a goroutine that has run for 10 ms. The runtime's
+	// monitor takes the processor from such a one, and then polls some fifty times at 20 us.
+	yieldEvery = 7 * time.Millisecond
 )
 
 // kernelSocket is a UDP socket in blocking mode, out of sight of Go's poller: one
@@ -144,7 +148,12 @@ func (k *kernelSocket) read(together *batch, take func(b []byte, from netip.Addr
 		return net.ErrClosed
 	}
 	defer k.leave()
+	yielded := time.Now()
 	for !k.closed.Load() {
+		if time.Since(yielded) > yieldEvery {
+			runtime.Gosched()
+			yielded = time.Now()
+		}
 		n, errno := k.recv()
 		switch errno {
 		case 0:
