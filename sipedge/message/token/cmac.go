@@ -1,6 +1,9 @@
 package token
 
-import "crypto/cipher"
+import (
+	"crypto/cipher"
+	"encoding/binary"
+)
 
 const blockSize = 16
 
@@ -25,17 +28,16 @@ func newMAC(aes cipher.Block) mac {
 // double multiplies by x in GF(2^128) (RFC 5297 2.3; the subkey step of RFC 4493 2.3),
 // without a branch on the secret bit.
 func double(b *block) {
-	carry := b[0] >> 7
-	for i := range blockSize - 1 {
-		b[i] = b[i]<<1 | b[i+1]>>7
-	}
-	b[blockSize-1] = b[blockSize-1]<<1 ^ carry*0x87
+	be := binary.BigEndian
+	hi, lo := be.Uint64(b[:]), be.Uint64(b[8:])
+	be.PutUint64(b[:], hi<<1|lo>>63)
+	be.PutUint64(b[8:], lo<<1^(hi>>63)*0x87)
 }
 
-func xor(dst *block, src []byte) {
-	for i, c := range src {
-		dst[i] ^= c
-	}
+func xor(dst, src *block) {
+	le := binary.LittleEndian
+	le.PutUint64(dst[:], le.Uint64(dst[:])^le.Uint64(src[:]))
+	le.PutUint64(dst[8:], le.Uint64(dst[8:])^le.Uint64(src[8:]))
 }
 
 // sum leaves the CMAC of msg in out. Out must live on the heap already, or it
@@ -43,16 +45,17 @@ func xor(dst *block, src []byte) {
 func (m *mac) sum(out *block, msg []byte) {
 	*out = block{}
 	for len(msg) > blockSize {
-		xor(out, msg[:blockSize])
+		xor(out, (*block)(msg))
 		m.aes.Encrypt(out[:], out[:])
 		msg = msg[blockSize:]
 	}
-	xor(out, msg)
-	if len(msg) == blockSize {
-		xor(out, m.k1[:])
+	var last block
+	if copy(last[:], msg) == blockSize {
+		xor(out, &m.k1)
 	} else {
-		out[len(msg)] ^= 0x80
-		xor(out, m.k2[:])
+		last[len(msg)] = 0x80
+		xor(out, &m.k2)
 	}
+	xor(out, &last)
 	m.aes.Encrypt(out[:], out[:])
 }

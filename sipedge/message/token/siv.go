@@ -2,6 +2,7 @@ package token
 
 import (
 	"crypto/cipher"
+	"crypto/subtle"
 	"encoding/binary"
 )
 
@@ -20,10 +21,11 @@ type siv struct {
 // work is the memory of one operation. A cipher's arguments escape, so it is
 // pooled instead of living on the stack.
 type work struct {
-	d, x  block
-	plain []byte
-	buf   []byte // decoded or to be encoded
-	saved []byte // buf as it came, for the next key
+	d, x   block
+	plain  []byte
+	buf    []byte // decoded or to be encoded
+	stream []byte // of AES-CTR
+	saved  []byte // buf as it came, for the next key
 }
 
 // start is the first part of S2V (RFC 5297 2.4): over what never changes, so
@@ -39,7 +41,7 @@ func (s *siv) absorb(w *work, data [][]byte) {
 	for _, ad := range data {
 		double(&w.d)
 		s.mac.sum(&w.x, ad)
-		xor(&w.d, w.x[:])
+		xor(&w.d, &w.x)
 	}
 }
 
@@ -49,34 +51,27 @@ func (s *siv) tag(w *work, start *block, plain []byte, rest ...[]byte) {
 	w.d = *start
 	s.absorb(w, rest)
 	w.plain = append(w.plain[:0], plain...)
-	if n := len(plain); n >= blockSize {
-		for i, c := range w.d {
-			w.plain[n-blockSize+i] ^= c
-		}
-	} else {
+	if len(plain) < blockSize {
 		double(&w.d)
 		w.plain = append(w.plain, 0x80)
 		for len(w.plain) < blockSize {
 			w.plain = append(w.plain, 0)
 		}
-		for i, c := range w.d {
-			w.plain[i] ^= c
-		}
 	}
+	xor((*block)(w.plain[len(w.plain)-blockSize:]), &w.d)
 	s.mac.sum(&w.d, w.plain)
 }
 
 // crypt encrypts or decrypts b in place with the tag as nonce: AES-CTR with the
 // last four bytes counting from zero.
 func (s *siv) crypt(w *work, tag, b []byte) {
-	for n := uint32(0); len(b) > 0; n++ {
-		copy(w.x[:], tag[:tagSize])
-		binary.BigEndian.PutUint32(w.x[tagSize:], n)
-		s.ctr.Encrypt(w.x[:], w.x[:])
-		k := min(len(b), blockSize)
-		for i := range k {
-			b[i] ^= w.x[i]
-		}
-		b = b[k:]
+	stream := w.stream[:0]
+	for n := uint32(0); len(stream) < len(b); n++ {
+		stream = binary.BigEndian.AppendUint32(append(stream, tag[:tagSize]...), n)
 	}
+	for at := 0; at < len(stream); at += blockSize {
+		s.ctr.Encrypt(stream[at:], stream[at:])
+	}
+	subtle.XORBytes(b, b, stream)
+	w.stream = stream
 }
