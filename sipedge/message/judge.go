@@ -76,8 +76,8 @@ func (m *Message) takeAddress(value []byte, again bool, twice, broken string) []
 	if again {
 		m.fail(400, twice)
 	}
-	a, err := ParseNameAddr(value)
-	if err != nil {
+	var a NameAddr
+	if a.cut(value) != nil {
 		m.fail(400, broken)
 		return nil
 	}

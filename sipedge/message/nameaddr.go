@@ -21,49 +21,50 @@ var (
 
 // ParseNameAddr cuts one such value. A display name of characters that are no
 // token passes, as it does nearly everywhere (RFC 4475 3.1.2.15).
-func ParseNameAddr(b []byte) (NameAddr, error) {
-	b = trim(b)
+func ParseNameAddr(b []byte) (a NameAddr, err error) {
+	err = a.cut(trim(b))
+	return a, err
+}
+
+func (a *NameAddr) cut(b []byte) error {
 	for i := 0; i < len(b); i++ {
 		switch b[i] {
 		case '"':
 			end := quoted(b, i)
 			if end < 0 {
-				return NameAddr{}, errQuote
+				return errQuote
 			}
 			i = end - 1
 		case '<':
-			return bracketed(b, i)
+			return a.bracketed(b, i)
 		case ';':
-			return bare(b, i)
+			return a.bare(b, i)
 		}
 	}
-	return bare(b, len(b))
+	return a.bare(b, len(b))
 }
 
 // bracketed cuts `display <uri> params` with the '<' at i.
-func bracketed(b []byte, i int) (NameAddr, error) {
+func (a *NameAddr) bracketed(b []byte, i int) error {
 	n := bytes.IndexByte(b[i:], '>')
 	if n < 0 {
-		return NameAddr{}, errBracket
+		return errBracket
 	}
-	a := NameAddr{Display: trim(b[:i]), URI: trim(b[i+1 : i+n]), Params: trim(b[i+n+1:])}
+	a.Display, a.URI, a.Params = trim(b[:i]), trim(b[i+1:i+n]), trim(b[i+n+1:])
 	if len(a.URI) == 0 {
-		return a, errNoURI
+		return errNoURI
 	}
 	if len(a.Params) > 0 && a.Params[0] != ';' {
-		return a, errTrail
+		return errTrail
 	}
-	return a, nil
+	return nil
 }
 
 // bare cuts `uri params`: without brackets the first ';' belongs to the header.
-func bare(b []byte, i int) (NameAddr, error) {
-	a := NameAddr{URI: trim(b[:i]), Params: trim(b[i:])}
-	if len(a.URI) == 0 {
-		return a, errNoURI
+func (a *NameAddr) bare(b []byte, i int) error {
+	a.URI, a.Params = trim(b[:i]), trim(b[i:])
+	if len(a.URI) == 0 || bytes.IndexByte(a.URI, '"') >= 0 {
+		return errNoURI
 	}
-	if bytes.IndexByte(a.URI, '"') >= 0 {
-		return a, errNoURI
-	}
-	return a, nil
+	return nil
 }

@@ -50,10 +50,18 @@ func classify() (t [256]uint8) {
 
 // run returns the end of the bytes of a class that start at i.
 func run(b []byte, i int, c uint8) int {
-	for i < len(b) && class[b[i]]&c != 0 {
+	for uint(i) < uint(len(b)) && class[b[i]]&c != 0 {
 		i++
 	}
 	return i
+}
+
+// all says whether every byte is of a class. It takes eight at a step: route tokens make URIs long.
+func all(b []byte, c uint8) bool {
+	for ; len(b) >= 8; b = b[8:] {
+		c &= class[b[0]] & class[b[1]] & class[b[2]] & class[b[3]] & class[b[4]] & class[b[5]] & class[b[6]] & class[b[7]]
+	}
+	return c != 0 && run(b, 0, c) == len(b)
 }
 
 func trim(b []byte) []byte {

@@ -60,12 +60,10 @@ func (m *Message) checkVersion(v []byte) {
 // requestURI judges sip, sips and tel; a scheme unknown here is answered with
 // 416 by whoever routes (RFC 3261 16.3 step 2).
 func (m *Message) requestURI() {
-	u, err := ParseURI(m.URI)
-	m.Target = u
 	switch {
-	case err != nil:
+	case m.Target.cut(m.URI) != nil:
 		m.fail(400, "the Request-URI is malformed")
-	case u.Headers != nil:
+	case m.Target.Headers != nil:
 		// RFC 3261 19.1.1: no header component in a Request-URI (RFC 4475 3.1.2.11).
 		m.fail(400, "the Request-URI carries header fields")
 	}

@@ -26,30 +26,40 @@ var (
 )
 
 // ParseURI cuts a URI. Unknown schemes come back with Scheme and Raw alone.
-func ParseURI(b []byte) (URI, error) {
-	u := URI{Raw: b}
-	if run(b, 0, uriByte) < len(b) {
-		return u, errBlank
+func ParseURI(b []byte) (u URI, err error) {
+	err = u.cut(b)
+	return u, err
+}
+
+// cut fills in an empty URI.
+func (u *URI) cut(b []byte) error {
+	u.Raw = b
+	if !all(b, uriByte) {
+		return errBlank
+	}
+	if len(b) >= 4 && string(b[:4]) == "sip:" { // as nearly always
+		u.Scheme = b[:3]
+		return u.cutSIP(b[4:])
 	}
 	colon := bytes.IndexByte(b, ':')
 	if colon <= 0 || !schemeName(b[:colon]) {
-		return u, errScheme
+		return errScheme
 	}
 	u.Scheme = b[:colon]
 	rest := b[colon+1:]
 	switch {
 	case equalFold(u.Scheme, "sip"), equalFold(u.Scheme, "sips"):
-		return u, u.cutSIP(rest)
+		return u.cutSIP(rest)
 	case equalFold(u.Scheme, "tel"):
 		if len(rest) == 0 || rest[0] == ';' {
-			return u, errUser
+			return errUser
 		}
 		u.User = rest
 		if i := bytes.IndexByte(rest, ';'); i >= 0 {
 			u.Params = rest[i+1:]
 		}
 	}
-	return u, nil
+	return nil
 }
 
 // schemeName follows RFC 3261 25.1: ALPHA *( ALPHA / DIGIT / "+" / "-" / "." ).
