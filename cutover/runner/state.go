@@ -92,6 +92,9 @@ func (s *state) In(n routing.PublicNumber) (cutover.ID, bool) {
 // the journal holds.
 func (s *state) Serves() (bool, string) {
 	ok, why := s.serves()
+	if why == "" { // every INVITE asks
+		return ok, ""
+	}
 	return ok, cutover.ShortNames(why).Replace(why)
 }
 
