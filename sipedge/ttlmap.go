@@ -4,17 +4,17 @@ import "github.com/speakops/sipedge/sipedge/call"
 
 // ttlMap remembers keys until their time is over. Times must not run backwards
 // from one note to the next, so what came first goes first: entries lie in
-// chunks in the order they came, and an index of 4-byte positions finds them. A
+// chunks in the order they came, and an index of positions finds them. A
 // busy edge holds hundreds of thousands of them, so an entry costs its own size
-// and some 6 bytes more, holds no pointer, and what is over is given back.
+// and some 16 bytes more, holds no pointer, and what is over is given back.
 type ttlMap[K comparable, V any] struct {
 	hash   func(K) uint64
 	bound  int // at so many, the oldest is forgotten early
 	chunks []*[chunk]entry[K, V]
-	first  uint64   // position of the oldest entry; it lies in chunks[0]
-	end    uint64   // position after the newest
-	index  []uint32 // positions (their low half), by hash, probed in line; 0 is free
-	keys   int      // distinct ones, which the index holds
+	first  uint64 // position of the oldest entry; it lies in chunks[0]
+	end    uint64 // position after the newest
+	index  []slot // by hash, probed in line
+	keys   int    // distinct ones, which the index holds
 }
 
 type entry[K comparable, V any] struct {
@@ -23,10 +23,17 @@ type entry[K comparable, V any] struct {
 	until call.Instant
 }
 
+// slot is a place in the index. It has the hash, so that probing need not read the entries of
+// other keys, each of which would be a cache miss.
+type slot struct {
+	hash uint32
+	at   uint32 // the low half of a position; 0 is free
+}
+
 const chunk = 512 // entries
 
 func newTTLMap[K comparable, V any](bound int, hash func(K) uint64) ttlMap[K, V] {
-	return ttlMap[K, V]{hash: hash, bound: bound, first: 1, end: 1, index: make([]uint32, 64)}
+	return ttlMap[K, V]{hash: hash, bound: bound, first: 1, end: 1, index: make([]slot, 64)}
 }
 
 // put remembers a value; an older one under the same key is replaced.
@@ -39,24 +46,23 @@ func (f *ttlMap[K, V]) put(key K, value V, until call.Instant) {
 	}
 	at := f.end
 	f.push(entry[K, V]{key, value, until})
-	if i, found := f.probe(key); found {
-		f.index[i] = uint32(at)
+	i, hash, found := f.probe(key)
+	f.index[i] = slot{hash, uint32(at)}
+	if found {
 		return
 	}
 	if f.keys++; 4*f.keys > 3*len(f.index) {
 		f.resize(2 * len(f.index))
 	}
-	i, _ := f.probe(key)
-	f.index[i] = uint32(at)
 }
 
 // get is the value of a key that has not been forgotten yet.
 func (f *ttlMap[K, V]) get(key K) (value V, until call.Instant, ok bool) {
-	i, found := f.probe(key)
+	i, _, found := f.probe(key)
 	if !found {
 		return value, 0, false
 	}
-	e := f.at(f.position(f.index[i]))
+	e := f.at(f.position(f.index[i].at))
 	return e.value, e.until, true
 }
 
@@ -97,7 +103,7 @@ func (f *ttlMap[K, V]) push(e entry[K, V]) {
 
 // dropOldest drops the oldest entry, and its key unless it was noted anew since.
 func (f *ttlMap[K, V]) dropOldest() {
-	if i, found := f.probe(f.at(f.first).key); found && f.position(f.index[i]) == f.first {
+	if i, _, found := f.probe(f.at(f.first).key); found && f.position(f.index[i].at) == f.first {
 		f.unindex(i)
 	}
 	f.first++
@@ -111,38 +117,42 @@ func (f *ttlMap[K, V]) dropOldest() {
 }
 
 // probe finds a key's place in the index: where it is, or where it would be.
-func (f *ttlMap[K, V]) probe(key K) (i int, found bool) {
-	mask := len(f.index) - 1
-	for i = int(f.hash(key)) & mask; f.index[i] != 0; i = (i + 1) & mask {
-		if f.at(f.position(f.index[i])).key == key {
-			return i, true
+func (f *ttlMap[K, V]) probe(key K) (i int, hash uint32, found bool) {
+	mask, hash := len(f.index)-1, uint32(f.hash(key))
+	for i = int(hash) & mask; f.index[i].at != 0; i = (i + 1) & mask {
+		if s := f.index[i]; s.hash == hash && f.at(f.position(s.at)).key == key {
+			return i, hash, true
 		}
 	}
-	return i, false
+	return i, hash, false
 }
 
 // unindex frees a place and moves up what was pushed past it, so that lines
 // have no holes (Knuth, The Art of Computer Programming 6.4, algorithm R).
 func (f *ttlMap[K, V]) unindex(i int) {
 	mask := len(f.index) - 1
-	for j := (i + 1) & mask; f.index[j] != 0; j = (j + 1) & mask {
-		home := int(f.hash(f.at(f.position(f.index[j])).key)) & mask
+	for j := (i + 1) & mask; f.index[j].at != 0; j = (j + 1) & mask {
+		home := int(f.index[j].hash) & mask
 		if (j-home)&mask >= (j-i)&mask {
 			f.index[i] = f.index[j]
 			i = j
 		}
 	}
-	f.index[i] = 0
+	f.index[i] = slot{}
 	f.keys--
 }
 
 func (f *ttlMap[K, V]) resize(size int) {
-	old := f.index
-	f.index = make([]uint32, size)
-	for _, half := range old {
-		if half != 0 {
-			i, _ := f.probe(f.at(f.position(half)).key)
-			f.index[i] = half
+	old, mask := f.index, size-1
+	f.index = make([]slot, size)
+	for _, s := range old {
+		if s.at == 0 {
+			continue
 		}
+		i := int(s.hash) & mask
+		for f.index[i].at != 0 {
+			i = (i + 1) & mask
+		}
+		f.index[i] = s
 	}
 }
