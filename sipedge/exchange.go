@@ -67,7 +67,7 @@ func (d *dialogRouter) forwardInDialog(f transport.Flow, m *message.Message, top
 	if m.Method == message.BYE {
 		d.shard.dialogs.bye(p, m, now)
 	}
-	o := originOf(f, m, rewrite.ClassOther, d.shard.rewrite.Loop(&top.border, m))
+	o := originOf(f, m, rewrite.ClassOther, p.loop)
 	x.branch, x.client = d.shard.rewrite.Branch(d.shard.border(), &o, 0)
 	d.shard.out = d.shard.rewrite.Forward(&top.border, m, &p.InDialog, &x.branch, d.shard.out[:0])
 	x.request.Sent = d.shard.buffers.hold(d.shard.out)

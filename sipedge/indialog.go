@@ -19,6 +19,7 @@ type dialogRequest struct {
 	next  nextHop
 	trunk *trunk
 	media *anchor
+	loop  rewrite.Loop
 }
 
 // requestContext is what the response to the request depends on. The request as it came and as
@@ -75,7 +76,7 @@ func (d *dialogRouter) handle(f transport.Flow, m *message.Message, top *topolog
 	if m.Method == message.CANCEL { // handled before; nothing to cancel
 		return
 	}
-	if top.border.Looped(m, d.shard.rewrite.Loop(&top.border, m)) {
+	if p.loop = d.shard.rewrite.Loop(&top.border, m); top.border.Looped(m, p.loop) {
 		d.shard.replies.answer(f, m, 482, "Loop Detected", nil)
 		return
 	}

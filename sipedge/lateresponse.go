@@ -89,7 +89,7 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 		if a := lr.shard.media.calls[t.Call]; a != nil && len(m.Body) > 0 {
 			body = lr.shard.media.plain(a, quality.Callee, m)
 		}
-		sw := rewrite.Swap{Old: old, Token: &seal, CallerTag: m.FromTag}
+		sw := rewrite.Swap{Old: old, Token: seal, CallerTag: m.FromTag}
 		lr.shard.out = lr.shard.rewrite.ToCaller(&top.border, trunk.written(), m, &sw, nil, body, int(up.Listener), lr.shard.out[:0])
 	}
 	lr.shard.wire.respond(&returnPath{flow: up, viaPort: below.Port}, lr.shard.out)

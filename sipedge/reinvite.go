@@ -22,7 +22,7 @@ func (d *dialogRouter) forwardReinvite(f transport.Flow, m *message.Message, top
 	inv.fromTrunk = p.fromTrunk()
 	inv.request = d.shard.buffers.holdMessage(m)
 	inv.arrived = d.shard.edge.wall(now)
-	inv.loop = d.shard.rewrite.Loop(&top.border, m)
+	inv.loop = p.loop
 	inv.call.Begin(now, f.Proto != transport.UDP, 0)
 	inv.trying(m)
 	o := originOf(f, m, rewrite.ClassInvite, inv.loop)

@@ -48,11 +48,12 @@ type CallResult struct {
 // reporter writes what became of the calls of one shard: records, log, ladder, metrics, spans,
 // and the health of gateways.
 type reporter struct {
-	edge   *Edge
-	ladder *callLadder
-	lines  []byte
-	span   spans.Call
-	turned turnedAway
+	edge    *Edge
+	ladder  *callLadder
+	lines   []byte
+	span    spans.Call
+	turned  turnedAway
+	reading clockReading
 }
 
 // decided reports the decision about an INVITE, once.
@@ -183,8 +184,23 @@ func (p *reporter) turnedAway(l CallLine, kept callID) {
 	if kept != (callID{}) {
 		l.Call = kept.String()
 	}
-	l.At = p.edge.clock.Now().Mid()
+	l.At = p.storeTime(p.ladder.at)
 	p.edge.parts.OnCall(l)
+}
+
+// clockReading is the store time of one instant.
+type clockReading struct {
+	at    call.Instant
+	store time.Time
+}
+
+// storeTime is the time of a refusal, which decides nothing. It is counted on from a reading of
+// the last 10 ms: reading the clock takes two system calls, a tenth of all that a refusal costs.
+func (p *reporter) storeTime(now call.Instant) time.Time {
+	if p.reading.store.IsZero() || time.Duration(now-p.reading.at) > 10*time.Millisecond {
+		p.reading = clockReading{now, p.edge.clock.Now().Mid()}
+	}
+	return p.reading.store.Add(time.Duration(now - p.reading.at))
 }
 
 // refused reports a request that was answered without becoming a call. A challenge is no

@@ -87,7 +87,7 @@ func (inv *invite) relay(ef call.Effect, m *message.Message, now call.Instant) {
 	}
 	// The gateway keeps the token of the INVITE, which leads to the caller. The caller gets this
 	// one in its place, so that its ACK and BYE lead to the callee.
-	sw := rewrite.Swap{Old: l.token, Token: &t, CallerTag: m.FromTag}
+	sw := rewrite.Swap{Old: l.token, Token: t, CallerTag: m.FromTag}
 	s.out = s.rewrite.ToCaller(&inv.topology.border, &inv.trunk.Trunk, m, &sw, add, s.media.response(inv, m), int(inv.flow.Listener), s.out[:0])
 	if ef.Code < 200 {
 		inv.last = s.buffers.keep(inv.last, s.out)

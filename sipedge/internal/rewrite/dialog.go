@@ -11,7 +11,7 @@ import (
 // response (section 16.7 step 8).
 type Swap struct {
 	Old       []byte // the callee's token
-	Token     *token.Token
+	Token     token.Token
 	CallerTag []byte
 }
 
@@ -21,7 +21,7 @@ type Swap struct {
 func (w *Writer) ToCaller(b *Border, t *Trunk, m *message.Message, sw *Swap, add, body []byte, listener int, dst []byte) []byte {
 	e := message.Edit{PopVia: true, MaxForwards: -1, Body: body, Add: add}
 	if sw != nil && m.Has(message.KRecordRoute) {
-		w.token = b.Ring.Seal(w.token[:0], sw.Token, m.CallID, sw.CallerTag)
+		w.token = b.Ring.Seal(w.token[:0], &sw.Token, m.CallID, sw.CallerTag)
 		e.SwapOld, e.SwapNew = sw.Old, w.token
 	}
 	return w.upstream(b, t, m, nil, listener, &e, dst)
