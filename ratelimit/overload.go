@@ -12,7 +12,8 @@ import (
 // even the luckiest message of a window waits longer than the target there is a
 // standing queue, and a growing part of new calls is refused; a burst or a pause
 // of the machine leaves no such queue and costs no call (the idea of CoDel,
-// RFC 8289; the controller is that of PIE, RFC 8033). It is safe for concurrent use.
+// RFC 8289; the controller is proportional and integral, as in PIE, RFC 8033). It is safe
+// for concurrent use.
 type Overload struct {
 	start Instant
 	least atomic.Int64 // shortest wait of the window under way, nanoseconds
@@ -25,26 +26,35 @@ type Overload struct {
 	target time.Duration
 	last   time.Duration
 	over   int // windows in a row above the target
+	under  int // windows in a row with hardly a queue
 	calls  uint64
 	pace   float64 // calls let in per second, smoothed
+
+	// What is allowed while the queue is at its target: the part of new calls, and calls per
+	// second. The rate is 0 while there is no overload.
+	usualPart, usualRate float64
 }
 
 // window is how often the arithmetic runs; after patience windows above the target
 // in a row it is a queue and no hiccup (RFC 8033 section 4.4: 150 ms); after idle
-// without a message what was known is worth nothing.
+// without a message what was known is worth nothing; after relief windows with hardly a
+// queue the overload is over.
 const (
 	window   = 50 * time.Millisecond
 	patience = 3
 	idle     = time.Second
+	relief   = 60
 )
 
-// Gains of the controller, per second of wait, and the most it refuses: some
-// calls must go on coming in to show that the edge is well again.
+// The controller multiplies what it allows, so that it acts alike on a small flood and a large one.
+// It acts slowly: most of a call's work comes after its INVITE, and a controller that does not wait
+// for that swings between a long queue and an idle edge.
 const (
-	gainLevel = 1.0
-	gainTrend = 4.0
-	mostShed  = 0.98
-	leastShed = 0.005
+	drainTime = 40 * time.Millisecond // with five targets: the time in which a queue is to be back at its target
+	learning  = 0.10                  // the part of each correction that stays
+	probing   = 0.01                  // more is allowed for each window in a row with hardly a queue
+	mostShed  = 0.98                  // some calls must come in, to show that the edge is well again
+	mostRate  = 1e9
 )
 
 // NewOverload makes a controller that keeps waits about target.
@@ -89,46 +99,45 @@ func (o *Overload) turn(least, past time.Duration) {
 	o.calls = begun
 	if past > idle || least == math.MaxInt64 {
 		o.last, o.over = 0, 0
-		store(&o.shed, 0)
-		store(&o.rate, 0)
+		o.end()
 		return
 	}
-	p := load(&o.shed)
-	least = min(least, 20*o.target)
+	o.last = least
 	if o.over++; least <= o.target {
 		o.over = 0
 	}
-	if p == 0 && o.over < patience {
-		o.last = least
-		o.steer(p, least)
-		return
+	if o.under++; least > o.target/4 {
+		o.under = 0
 	}
-	p += gainLevel*(least-o.target).Seconds() + gainTrend*(least-o.last).Seconds()
-	if least < o.target/2 {
-		p = p*0.9 - 0.01 // the queue is gone: leave no remainder behind
+	switch {
+	case o.under >= relief:
+		o.end()
+	case o.usualRate > 0:
+		o.steer(least)
+	case o.over >= patience:
+		o.usualPart, o.usualRate = 1, max(o.pace, 1)
+		o.steer(least)
 	}
-	o.last = least
-	if p = min(p, mostShed); p < leastShed {
-		p = 0
-	}
-	store(&o.shed, p)
-	o.steer(p, least)
 }
 
-// steer moves the rate that peers are told which count for themselves: from what
-// was let in when the queue began to stand, down while it stands, up when it does not.
-func (o *Overload) steer(p float64, least time.Duration) {
-	r := load(&o.rate)
-	switch {
-	case r == 0 && p > 0:
-		r = max(o.pace, 1)
-	case r > 0:
-		r *= 1 - 0.06*min(max(float64(least)/float64(o.target)-1, -0.5), 1)
+// end allows every call.
+func (o *Overload) end() {
+	o.usualRate = 0
+	store(&o.shed, 0)
+	store(&o.rate, 0)
+}
+
+// steer allows less than usual while the queue is longer than its target, and more while it is shorter.
+func (o *Overload) steer(wait time.Duration) {
+	correction := max(1+float64(o.target-wait)/float64(drainTime+5*o.target), 1-mostShed)
+	change := 1 + learning*(correction-1) + probing*float64(o.under)
+	o.usualPart = min(max(o.usualPart*change, 1-mostShed), 1)
+	// Where peers that ignore the rate keep the queue long, lowering it only starves the others.
+	o.usualRate = min(max(o.usualRate*change, o.pace/2, 1), mostRate)
+	store(&o.rate, o.usualRate*correction)
+	if o.Part() > 0 || o.over >= patience {
+		store(&o.shed, min(max(1-o.usualPart*correction, 0), mostShed))
 	}
-	if p == 0 && r > 2*max(o.pace, 1) {
-		r = 0 // nobody needs to be told any more
-	}
-	store(&o.rate, r)
 }
 
 func load(a *atomic.Uint64) float64     { return math.Float64frombits(a.Load()) }

@@ -6,12 +6,16 @@ import (
 	"time"
 )
 
-// line plays one server: calls of a cost come at a rate, refused ones cost less,
-// and everybody waits in one queue. Time is in steps of a millisecond.
+// line plays one edge whose messages wait in one queue. A call is three pieces of work (INVITE,
+// answer, hang-up), and each queues up when the one before is done: so what was let in goes on
+// costing for a while, as it does in a real edge. Time is in steps of a millisecond.
 type line struct {
 	o       *Overload
 	now     time.Time
-	backlog float64 // seconds of work waiting
+	queue   []work
+	ringing []work  // answers on their way
+	backlog float64 // seconds until the queue moves again
+	trunks  float64 // among which the rate is divided; one of them calls
 	chance  *rand.Rand
 
 	served, refused int
@@ -20,68 +24,100 @@ type line struct {
 	n               int
 }
 
-func newLine() *line {
-	now := time.Unix(1_800_000_000, 0)
-	return &line{o: NewOverload(20*time.Millisecond, now), now: now, chance: rand.New(rand.NewPCG(7, 7))}
+type work struct {
+	came time.Time
+	step int
 }
 
-// run plays for d; load is offered work over capacity when a call costs 100 us,
-// and a refused one a tenth. obey are peers that keep away by themselves.
+const capacity = 2000 // calls per second; a refusal costs a tenth of a call
+
+func newLine() *line {
+	now := time.Unix(1_800_000_000, 0)
+	return &line{o: NewOverload(20*time.Millisecond, now), now: now, trunks: 1, chance: rand.New(rand.NewPCG(7, 7))}
+}
+
+// run plays for d; load is wanted calls over capacity. obey are peers that keep away by themselves.
 func (l *line) run(d time.Duration, load float64, obey string) {
-	const cost = 100e-6
 	for range int(d / time.Millisecond) {
 		l.now = l.now.Add(time.Millisecond)
-		due := load * 1e-3 / cost
-		if rate := l.o.Rate(); obey == "rate" && rate > 0 {
-			due = min(due, rate*1e-3)
+		l.arrive(load*capacity, obey)
+		for l.backlog = max(l.backlog, 0) - 1e-3; l.backlog < 0 && len(l.queue) > 0; l.queue = l.queue[1:] {
+			l.backlog += l.handle(l.queue[0], obey) / capacity
 		}
-		calls := int(due)
-		if l.chance.Float64() < due-float64(calls) {
-			calls++
-		}
-		for range calls {
-			if obey == "loss" && l.chance.Float64() < l.o.Part() {
-				continue // never sent
-			}
-			wait := time.Duration(l.backlog * float64(time.Second))
-			l.o.Waited(wait, l.now)
-			l.waits, l.worst, l.n = l.waits+wait, max(l.worst, wait), l.n+1
-			if shed := l.chance.Float64() < l.o.Part(); shed && (obey == "" || l.o.Standing(3)) {
-				l.refused++
-				l.backlog += cost / 10
-				continue
-			}
-			l.o.Began()
-			l.served++
-			l.backlog += cost
-		}
-		l.backlog = max(l.backlog-1e-3, 0)
 	}
+}
+
+func (l *line) arrive(rate float64, obey string) {
+	if told := l.o.Rate(); obey == "rate" && told > 0 {
+		rate = min(rate, max(1, told/l.trunks))
+	}
+	for range int(rate*1e-3 + l.chance.Float64()) {
+		if obey != "loss" || l.chance.Float64() >= l.o.Part() {
+			l.queue = append(l.queue, work{came: l.now})
+		}
+	}
+	for len(l.ringing) > 0 && !l.ringing[0].came.After(l.now) {
+		l.queue, l.ringing = append(l.queue, l.ringing[0]), l.ringing[1:]
+	}
+}
+
+// handle returns the cost of the work, in calls.
+func (l *line) handle(w work, obey string) float64 {
+	wait := l.now.Sub(w.came)
+	l.o.Waited(wait, l.now)
+	l.waits, l.worst, l.n = l.waits+wait, max(l.worst, wait), l.n+1
+	switch {
+	case w.step == 2:
+		l.served++
+	case w.step == 1:
+		l.queue = append(l.queue, work{l.now, 2})
+	case l.chance.Float64() < l.o.Part() && (obey == "" || l.o.Standing(3)):
+		l.refused++
+		return 0.1
+	default:
+		l.o.Began()
+		l.ringing = append(l.ringing, work{l.now.Add(20 * time.Millisecond), 1})
+	}
+	return 1.0 / 3
 }
 
 func (l *line) reset() { l.served, l.refused, l.waits, l.worst, l.n = 0, 0, 0, 0, 0 }
 
-// At twice the capacity the queue stays about the target, and what is served is
-// what refusals leave of the capacity.
+// Beyond the capacity the queue stays about the target, and what is served is what refusals leave
+// of the capacity. While the flood begins no message waits until it is sent again (T1).
 func TestOverloadKeepsGoodput(t *testing.T) {
-	const capacity = 10_000
 	for _, c := range []struct {
-		obey string
-		want float64
-	}{{"", 0.8}, {"loss", 0.95}, {"rate", 0.95}} {
+		obey               string
+		load, trunks, want float64
+	}{
+		{"", 2, 1, 0.87}, {"", 5, 1, 0.54},
+		{"loss", 2, 1, 0.98}, {"loss", 5, 1, 0.98},
+		{"rate", 2, 1, 0.98}, {"rate", 5, 1, 0.98}, {"rate", 2, 5, 0.98}, {"rate", 2, 100, 0.98},
+	} {
 		l := newLine()
-		l.run(5*time.Second, 2, c.obey)
+		l.trunks = c.trunks
+		l.run(8*time.Second, c.load, c.obey)
+		first := l.worst
 		l.reset()
-		l.run(20*time.Second, 2, c.obey)
+		l.run(20*time.Second, c.load, c.obey)
 		goodput := float64(l.served) / (20 * capacity)
-		mean := l.waits / time.Duration(l.n)
-		t.Logf("peers that obey %q: %.0f %% of capacity, %d refused, mean wait %v, longest %v", c.obey, 100*goodput, l.refused, mean, l.worst)
-		if goodput < c.want {
-			t.Errorf("%q: %.2f of capacity, want %.2f", c.obey, goodput, c.want)
+		t.Logf("%+v: %.1f %% of capacity, %d refused, mean wait %v, longest %v, at first %v", c, 100*goodput, l.refused, l.waits/time.Duration(l.n), l.worst, first)
+		if goodput < c.want || l.worst > 60*time.Millisecond || first >= 500*time.Millisecond {
+			t.Errorf("%+v: want that share of the capacity, and waits of 60 ms at most, at first under 500 ms", c)
 		}
-		if mean > 60*time.Millisecond || l.worst > 200*time.Millisecond {
-			t.Errorf("%q: waits of %v, the longest %v", c.obey, mean, l.worst)
-		}
+	}
+}
+
+// A peer that heeds the rate keeps a share while another one floods the edge.
+func TestOverloadStarvesNoPeer(t *testing.T) {
+	l := newLine()
+	for range 60 {
+		l.reset()
+		l.run(time.Second, 3, "")
+		l.backlog += 0.03
+	}
+	if l.o.Rate() < float64(l.served)/3 {
+		t.Errorf("peers are told %.1f calls a second while %d are served", l.o.Rate(), l.served)
 	}
 }
 
@@ -102,7 +138,7 @@ func TestOverloadLeavesTheHealthyAlone(t *testing.T) {
 func TestOverloadEnds(t *testing.T) {
 	l := newLine()
 	l.run(5*time.Second, 3, "")
-	l.run(3*time.Second, 0.5, "")
+	l.run(1500*time.Millisecond, 0.5, "")
 	l.reset()
 	l.run(5*time.Second, 0.5, "")
 	if l.refused != 0 || l.o.Part() != 0 || l.o.Rate() != 0 {

@@ -12,11 +12,11 @@ import (
 	"github.com/speakops/sipedge/sipedge/message"
 )
 
-// crowd is an edge whose queue has stood for two seconds.
+// crowd is an edge whose queue has stood for three seconds.
 func crowd() *Edge {
 	now := time.Now().Add(-10 * time.Second)
 	e := &Edge{overload: ratelimit.NewOverload(20*time.Millisecond, now)}
-	for range 2000 {
+	for range 3000 {
 		now = now.Add(time.Millisecond)
 		e.overload.Began()
 		e.overload.Waited(100*time.Millisecond, now)

@@ -223,10 +223,8 @@ func prefixFold`,
 		`	return d + 0*time.Duration(chance(int64(d/time.Second)+1))*time.Second`,
 		"integration/ladder:TestOverload"},
 	{"overload", "the queue is not looked at", "ratelimit/overload.go",
-		`	p += gainLevel*(least-o.target).Seconds() + gainTrend*(least-o.last).Seconds()
-`,
-		`	p += 0 * (gainLevel*(least-o.target).Seconds() + gainTrend*(least-o.last).Seconds())
-`,
+		`max(1+float64(o.target-wait)/`,
+		`max(1+0*float64(o.target-wait)/`,
 		"ratelimit:TestOverloadKeepsGoodput"},
 	{"scanners", "a flood of forged sources pushes the worst out", "ratelimit/offenders.go",
 		`		if s.at[i].weight(now) < s.at[least].weight(now) {`,
