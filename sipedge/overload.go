@@ -23,7 +23,7 @@ var ocMark = []byte(";oc")
 
 // listens says whether a Via offers overload control.
 func listens(via []byte) bool {
-	from, _, _ := ocParams(via)
+	from, _, _ := ocParams(via, make([][2]int, 0, 4))
 	return from >= 0
 }
 
@@ -38,7 +38,7 @@ func (wr *wire) feedback(b []byte) []byte {
 		return b
 	}
 	value := b[from:to]
-	at, rate, params := ocParams(value)
+	at, rate, params := ocParams(value, make([][2]int, 0, 4))
 	if at < 0 {
 		return b
 	}
@@ -75,8 +75,8 @@ func (e *Edge) appendLoad(b []byte, rate bool) []byte {
 	b = append(append(append(b, `;oc-algo="`...), algo...), `";oc-validity=`...)
 	b = append(append(b, valid...), ";oc-seq="...)
 	b = strconv.AppendInt(b, now.Unix(), 10)
-	b = append(b, '.')
-	return append(b, strconv.Itoa(1000 + now.Nanosecond()/1e6)[1:]...)
+	ms := now.Nanosecond() / 1e6
+	return append(b, '.', '0'+byte(ms/100), '0'+byte(ms/10%10), '0'+byte(ms%10))
 }
 
 // topVia is where the first value of the first Via of a response stands.
@@ -98,8 +98,8 @@ func topVia(b []byte) (from, to int) {
 
 // valueLen is the length of the first value of a list, without white space behind it.
 func valueLen(b []byte) int {
-	quoted := false
-	for i := 0; i < len(b); i++ {
+	quoted, list := false, bytes.IndexByte(b, ',') >= 0
+	for i := 0; list && i < len(b); i++ {
 		switch {
 		case b[i] == '\\' && quoted:
 			i++
@@ -114,9 +114,9 @@ func valueLen(b []byte) int {
 
 // ocParams finds the parameters of overload control in a Via value: where oc
 // stands (-1 for none), whether the rate algorithm is among the offered ones, and
-// where each of them begins and ends.
-func ocParams(via []byte) (at int, rate bool, params [][2]int) {
-	at = -1
+// where each of them begins and ends, appended to room.
+func ocParams(via []byte, room [][2]int) (at int, rate bool, params [][2]int) {
+	at, params = -1, room
 	if !bytes.Contains(via, ocMark) {
 		return at, false, nil
 	}

@@ -140,10 +140,13 @@ func (p *Profile) fromURI(uri []byte, plan *e164.Plan) (e164.Dialled, error) {
 	if err != nil || len(u.User) == 0 {
 		return e164.Dialled{}, ErrNoNumber
 	}
-	if plan.Emergency(u.User) {
+	d, err := plan.Normalise(u.User)
+	if err == e164.ErrEmergency {
 		return e164.Dialled{}, ErrEmergency
 	}
-	d, err := p.read(u.User, plan)
+	if p.format != AnyFormat {
+		d, err = p.read(u.User, plan)
+	}
 	if err != nil {
 		return d, ErrNoNumber
 	}
