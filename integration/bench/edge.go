@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -15,6 +16,7 @@ type transports struct {
 	By      []string      `default:"udp,tcp,tls" enum:"udp,tcp,tls" help:"Which transports, the first being the measure: ${enum}."`
 	Rate    int           `default:"1000" help:"Calls per second."`
 	For     time.Duration `default:"10s" help:"Length of each."`
+	Rounds  int           `default:"3" help:"Turns of each; the median of the rounds counts."`
 }
 
 // Run prints what a call costs behind each transport, over UDP's cost: of the
@@ -27,9 +29,20 @@ func (t *transports) Run(ctx context.Context, b *bench) error {
 		"floor": func(by string) site.System { return site.Floor(b.floor, by) },
 	}
 	for _, name := range t.Systems {
+		if err := t.measure(ctx, b, name, systems[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// measure compares the transports of one system within each round, since the machine's speed drifts.
+func (t *transports) measure(ctx context.Context, b *bench, name string, system func(transport string) site.System) error {
+	ratios, failed := map[string][]float64{}, map[string]int64{}
+	for range max(1, t.Rounds) {
 		first := 0.0
 		for _, transport := range t.By {
-			rung, err := b.one(ctx, systems[name](transport),
+			rung, err := b.one(ctx, system(transport),
 				site.Load{Rate: t.Rate, Calls: int(t.For.Seconds() * float64(t.Rate)), Hold: 50 * time.Millisecond, Transport: transport})
 			if err != nil {
 				return err
@@ -37,8 +50,13 @@ func (t *transports) Run(ctx context.Context, b *bench) error {
 			if first == 0 {
 				first = rung.CPU()
 			}
-			fmt.Printf("%-5s %-4s %6d calls/s  failed %d  %.1f us/call  %.2f of %s\n", name, transport, t.Rate, rung.Failed, rung.CPU(), rung.CPU()/first, t.By[0])
+			ratios[transport] = append(ratios[transport], rung.CPU()/first)
+			failed[transport] += rung.Failed
 		}
+	}
+	for _, transport := range t.By {
+		r := slices.Sorted(slices.Values(ratios[transport]))
+		fmt.Printf("%-5s %-4s %6d calls/s  failed %d  %.2f of %s (%.2f to %.2f)\n", name, transport, t.Rate, failed[transport], r[len(r)/2], t.By[0], r[0], r[len(r)-1])
 	}
 	return nil
 }

@@ -7,74 +7,106 @@ import (
 	"strconv"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/speakops/sipedge/integration/bench/site"
 )
 
 type overload struct {
 	Share  float64       `default:"0.2" help:"Of one processor that the edge gets, so that callers on this machine can overload it."`
-	First  float64       `default:"250" help:"Calls per second of the first step; each further one is a quarter more, until no more are answered."`
-	For    time.Duration `default:"6s" help:"Length of each step."`
-	Twice  time.Duration `default:"12s" help:"Length of each stretch at twice the capacity."`
-	Ignore float64       `default:"0.80" help:"Of the peak that must be answered where callers ignore the edge."`
-	Obey   float64       `default:"0.95" help:"Of the peak that must be answered where callers speak RFC 7339 or 7415."`
+	Times  float64       `default:"2" help:"Calls that are wanted, as a multiple of the capacity."`
+	For    time.Duration `default:"10s" help:"Length of the first look at the capacity."`
+	Twice  time.Duration `default:"24s" help:"Length of each stretch beyond the capacity."`
+	Ignore float64       `default:"0.80" help:"Of the capacity that must be answered where callers ignore the edge."`
+	Obey   float64       `default:"0.95" help:"Of the capacity that must be answered where callers speak RFC 7339 or 7415."`
+	First  float64       `hidden:""` // has no effect, and is still accepted
 }
 
-// Run finds the highest rate at which calls are answered, and then wants twice as
-// many: of callers that ignore the edge, and of callers that heed what it says.
+// Run wants too many calls of an edge: by callers that ignore it, and by callers that heed what it
+// says. A machine's speed changes from minute to minute by more than the bounds allow, so the
+// capacity is measured at the same time, at a second edge.
 func (o *overload) Run(ctx context.Context, b *bench) error {
-	r, err := b.Start(ctx, site.Edge("edge", "too many calls", b.edge, site.Settings{QueueDelay: 20 * time.Millisecond}))
+	flooded, stop, err := o.start(ctx, b.Site, site.Edge("edge", "too many calls", b.edge, site.Settings{QueueDelay: 20 * time.Millisecond}))
 	if err != nil {
 		return err
 	}
-	defer r.Stop()
-	undo, err := r.Throttle(o.Share)
+	defer stop()
+	twin, err := b.Twin(ctx)
 	if err != nil {
 		return err
 	}
-	defer undo()
-	peak, err := o.peak(ctx, r)
+	defer twin.Close()
+	reference, stopReference, err := o.start(ctx, twin, site.Edge("reference", "as many calls as it can carry", b.edge, site.Settings{}))
 	if err != nil {
 		return err
 	}
-	fmt.Printf("peak: %.0f calls answered a second with %.0f %% of a processor\n", peak, 100*o.Share)
+	defer stopReference()
+	_, capacity, err := face(ctx, flooded, reference, patient(o.For, ""))
+	if err != nil {
+		return err
+	}
+	fmt.Printf("capacity: %.0f calls answered a second with %.0f %% of a processor\n", capacity, 100*o.Share)
 	var short error
 	for _, obey := range []string{"", "loss", "rate"} {
-		t, err := r.Face(ctx, site.Crowd{Rate: 2 * peak, For: o.Twice, Settle: o.Twice / 3, Obey: obey})
-		if err != nil {
+		var t site.Turnout
+		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Obey: obey}
+		if t, capacity, err = face(ctx, flooded, reference, crowd); err != nil {
 			return err
 		}
-		got := t.Goodput() / peak
-		fmt.Printf("twice that, callers that %-12s %.0f answered a second: %.0f %% of the peak; %d kept back, %d refused at %.2f datagrams each, %d lost, %d repeated, 180 p99 %.0f ms, Retry-After %s\n",
-			map[string]string{"": "ignore it:", "loss": "obey (loss):", "rate": "obey (rate):"}[obey], t.Goodput(), 100*got, t.Kept, t.Refused, t.Frames(), t.Lost, t.Repeated, t.Ringing.P99, spread(t.RetryAfters))
-		want := o.Obey
-		if obey == "" {
-			want = o.Ignore
-		}
-		if got < want {
-			short = errors.Join(short, fmt.Errorf("callers that obey %q: %.2f of the peak, want %.2f", obey, got, want))
-		}
-		if t.Frames() > 3.001 {
-			short = errors.Join(short, fmt.Errorf("a refusal costs %.2f datagrams, want 3 at most", t.Frames()))
-		}
-		time.Sleep(3 * time.Second) // until nothing of it is left
+		short = errors.Join(short, o.judge(crowd, t, capacity))
 	}
 	return short
 }
 
-// peak raises the rate until fewer calls are answered than before.
-func (o *overload) peak(ctx context.Context, r *site.Running) (peak float64, err error) {
-	worse := 0
-	for rate := o.First; worse < 2 && rate < 50_000; rate *= 1.25 {
-		t, err := r.Face(ctx, site.Crowd{Rate: rate, For: o.For, Settle: o.For / 3})
-		if err != nil {
-			return 0, err
-		}
-		note("%.0f calls/s wanted: %.0f answered, %d refused, %d lost, 180 p99 %.0f ms", rate, t.Goodput(), t.Refused, t.Lost, t.Ringing.P99)
-		if worse++; t.Goodput() > peak*1.02 {
-			peak, worse = t.Goodput(), 0
-		}
+// start starts an edge with its share of a processor.
+func (o *overload) start(ctx context.Context, at *site.Site, edge site.System) (r *site.Running, stop func(), err error) {
+	if r, err = at.Start(ctx, edge); err != nil {
+		return nil, nil, err
 	}
-	return peak, nil
+	undo, err := r.Throttle(o.Share)
+	if err != nil {
+		r.Stop()
+		return nil, nil, err
+	}
+	return r, func() { undo(); r.Stop() }, nil
+}
+
+// patient are callers that place as many calls as an edge takes, and no more. obey only makes
+// their messages like those of the crowd that they are compared with.
+func patient(long time.Duration, obey string) site.Crowd {
+	return site.Crowd{Rate: 50_000, Window: 16, For: long, Settle: long / 3, Obey: obey}
+}
+
+// face lets a crowd call one edge, and says how many calls a second the reference answered meanwhile.
+func face(ctx context.Context, edge, reference *site.Running, crowd site.Crowd) (t site.Turnout, capacity float64, err error) {
+	var beside errgroup.Group
+	beside.Go(func() error {
+		full, err := reference.Face(ctx, patient(crowd.For, crowd.Obey))
+		if capacity = full.Goodput(); err == nil && (capacity == 0 || full.Lost+full.Refused > 0) {
+			return fmt.Errorf("the capacity is not known: the reference answered %d calls, refused %d and lost %d", full.Answered, full.Refused, full.Lost)
+		}
+		return err
+	})
+	t, err = edge.Face(ctx, crowd)
+	err = errors.Join(err, beside.Wait())
+	return t, capacity, err
+}
+
+// judge prints what became of a crowd, and returns the bounds that were missed.
+func (o *overload) judge(crowd site.Crowd, t site.Turnout, capacity float64) (short error) {
+	got, want, who := t.Goodput()/capacity, o.Obey, "obey ("+crowd.Obey+")"
+	if crowd.Obey == "" {
+		want, who = o.Ignore, "ignore it"
+	}
+	fmt.Printf("%.1f times the capacity, callers that %-12s %.0f answered a second: %.0f %% of it; %d kept back, %d refused at %.2f datagrams each, %d lost, %d repeated, 180 p99 %.0f ms, Retry-After %s\n",
+		crowd.Rate/capacity, who+":", t.Goodput(), 100*got, t.Kept, t.Refused, t.Frames(), t.Lost, t.Repeated, t.Ringing.P99, spread(t.RetryAfters))
+	if got < want {
+		short = fmt.Errorf("callers that %s: %.2f of the capacity, want %.2f", who, got, want)
+	}
+	if t.Frames() > 3.001 {
+		short = errors.Join(short, fmt.Errorf("a refusal costs %.2f datagrams, want 3 at most", t.Frames()))
+	}
+	return short
 }
 
 // spread is the least and the most of the seconds that refused callers were told.

@@ -20,6 +20,9 @@ type Crowd struct {
 	// Obey is what they know of RFC 7339: "" nothing, "loss" its own algorithm, "rate"
 	// that of RFC 7415.
 	Obey string
+	// Window makes them keep a call back while so many others have heard nothing yet. The system
+	// then always has work and never too much, so it answers as many calls as it can. 0: no bound.
+	Window int
 }
 
 // Turnout is what became of a Crowd's calls, of those that count.
@@ -55,6 +58,8 @@ type crowd struct {
 	again [3]line // 0.5 s, 1 s and 2 s after the sending before
 	out   Turnout
 	rings []float64
+
+	unheard int // calls without any response
 
 	part    float64 // not to be sent
 	limit   float64 // calls per second; 0 for none
@@ -150,12 +155,16 @@ func (c *crowd) want(now time.Time, counts bool) {
 	m := c.head("INVITE", uri+";user=phone", len(c.calls), 1, "I") + "To: <" + uri + ">\r\nContent-Type: application/sdp\r\nContent-Length: " +
 		strconv.Itoa(len(offer)) + "\r\n\r\n" + offer
 	c.calls = append(c.calls, called{sent: now, counts: counts, invite: []byte(m), frames: 1})
+	c.unheard++
 	c.write([]byte(m))
 	c.later(now, 0, due{call: len(c.calls) - 1})
 }
 
 // keeps says whether a caller that obeys keeps this call to itself.
 func (c *crowd) keeps(now time.Time) bool {
+	if c.Window > 0 {
+		return c.unheard >= c.Window
+	}
 	if now.After(c.until) {
 		return false
 	}
@@ -231,6 +240,9 @@ func (c *crowd) take(m []byte) {
 	if bytes.HasPrefix(header(m, "CSeq"), []byte("2 ")) {
 		call.bye = nil
 		return
+	}
+	if call.invite != nil {
+		c.unheard--
 	}
 	call.invite = nil
 	code := string(m[8:11])

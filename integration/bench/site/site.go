@@ -75,6 +75,11 @@ func Open(ctx context.Context, dir string, numbers, called int) (s *Site, err er
 	return s, nil
 }
 
+// Twin opens a second site like s, for a system that is measured at the same time.
+func (s *Site) Twin(ctx context.Context) (*Site, error) {
+	return Open(ctx, s.Dir+"-twin", len(s.Numbers), s.called)
+}
+
 // Close stops the Redis.
 func (s *Site) Close() { s.redis.Stop() }
 

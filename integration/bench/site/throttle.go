@@ -35,11 +35,11 @@ func (r *Running) Throttle(share float64) (undo func(), err error) {
 		}
 		failed := error(nil)
 		for _, s := range append(set, setting{"cgroup.procs", strconv.Itoa(r.proxy.PID())}) {
-			failed = errors.Join(failed, os.WriteFile(filepath.Join(dir, s.file), []byte(s.value), 0o644))
+			failed = errors.Join(failed, writeSetting(filepath.Join(dir, s.file), s.value))
 		}
 		if failed == nil {
 			return func() {
-				_ = os.WriteFile(filepath.Join(root, "cgroup.procs"), []byte(strconv.Itoa(r.proxy.PID())), 0o644)
+				_ = writeSetting(filepath.Join(root, "cgroup.procs"), strconv.Itoa(r.proxy.PID()))
 				_ = os.Remove(dir)
 			}, nil
 		}
@@ -51,4 +51,15 @@ func (r *Running) Throttle(share float64) (undo func(), err error) {
 	}
 	return nil, fmt.Errorf("throttle the system to %s of a processor: %w; run as root where control groups of cpu can be written",
 		strings.TrimSuffix(strconv.FormatFloat(share*100, 'f', 0, 64), ".0")+" %", err)
+}
+
+// writeSetting never creates the file. With cgroup v1, /sys/fs/cgroup is a plain tmpfs, where a
+// new cpu.max would be accepted and limit nothing.
+func writeSetting(file, value string) error {
+	f, err := os.OpenFile(file, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(value)
+	return errors.Join(err, f.Close())
 }
