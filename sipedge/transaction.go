@@ -148,7 +148,7 @@ type completedTx struct {
 	answered bool   // an INVITE, with a 2xx: an ACK may be the callee's
 }
 
-// maxCompleted bounds the completed transactions of a shard to some 50 MB. Beyond it the oldest
+// maxCompleted bounds the completed transactions of a shard to some 40 MB. Beyond it the oldest
 // is dropped early, and a retransmission to that one is taken for a new request.
 const maxCompleted = 1 << 20
 

@@ -4,17 +4,17 @@ import "github.com/speakops/sipedge/sipedge/call"
 
 // ttlMap remembers keys until their time is over. Times must not run backwards
 // from one note to the next, so what came first goes first: entries lie in
-// chunks in the order they came, and an index of positions finds them. A
+// chunks in the order they came, and an index of 4-byte positions finds them. A
 // busy edge holds hundreds of thousands of them, so an entry costs its own size
-// and some 16 bytes more, holds no pointer, and what is over is given back.
+// and some 6 bytes more, holds no pointer, and what is over is given back.
 type ttlMap[K comparable, V any] struct {
 	hash   func(K) uint64
 	bound  int // at so many, the oldest is forgotten early
 	chunks []*[chunk]entry[K, V]
-	first  uint64 // position of the oldest entry; it lies in chunks[0]
-	end    uint64 // position after the newest
-	index  []slot // by hash, probed in line
-	keys   int    // distinct ones, which the index holds
+	first  uint64   // position of the oldest entry; it lies in chunks[0]
+	end    uint64   // position after the newest
+	index  []uint32 // slots, by hash, probed in line; 0 is free
+	keys   int      // distinct ones, which the index holds
 }
 
 type entry[K comparable, V any] struct {
@@ -23,22 +23,20 @@ type entry[K comparable, V any] struct {
 	until call.Instant
 }
 
-// slot is a place in the index. It has the hash, so that probing need not read the entries of
-// other keys, each of which would be a cache miss.
-type slot struct {
-	hash uint32
-	at   uint32 // the low half of a position; 0 is free
-}
-
 const chunk = 512 // entries
 
+// A slot of the index holds these bits of a position, and in the others a tag from the key's hash.
+// The tag spares a probe the entries of other keys, each of which would be a cache miss. A map's
+// bound must be less than positionMask.
+const positionMask = 1<<24 - 1
+
 func newTTLMap[K comparable, V any](bound int, hash func(K) uint64) ttlMap[K, V] {
-	return ttlMap[K, V]{hash: hash, bound: bound, first: 1, end: 1, index: make([]slot, 64)}
+	return ttlMap[K, V]{hash: hash, bound: bound, first: 1, end: 1, index: make([]uint32, 64)}
 }
 
 // put remembers a value; an older one under the same key is replaced.
 func (f *ttlMap[K, V]) put(key K, value V, until call.Instant) {
-	if uint32(f.end) == 0 {
+	if f.end&positionMask == 0 {
 		f.push(entry[K, V]{until: until}) // a position that looks like a free one
 	}
 	if f.len() >= f.bound {
@@ -46,8 +44,8 @@ func (f *ttlMap[K, V]) put(key K, value V, until call.Instant) {
 	}
 	at := f.end
 	f.push(entry[K, V]{key, value, until})
-	i, hash, found := f.probe(key)
-	f.index[i] = slot{hash, uint32(at)}
+	i, tag, found := f.probe(key)
+	f.index[i] = tag | uint32(at&positionMask)
 	if found {
 		return
 	}
@@ -62,7 +60,7 @@ func (f *ttlMap[K, V]) get(key K) (value V, until call.Instant, ok bool) {
 	if !found {
 		return value, 0, false
 	}
-	e := f.at(f.position(f.index[i].at))
+	e := f.at(f.position(f.index[i]))
 	return e.value, e.until, true
 }
 
@@ -88,9 +86,9 @@ func (f *ttlMap[K, V]) at(position uint64) *entry[K, V] {
 	return &f.chunks[position/chunk-f.first/chunk][position%chunk]
 }
 
-// position is whole again what the index holds half of: bound is far below 2^32.
-func (f *ttlMap[K, V]) position(half uint32) uint64 {
-	return f.first + uint64(half-uint32(f.first))
+// position is the whole position of which a slot holds the low bits.
+func (f *ttlMap[K, V]) position(slot uint32) uint64 {
+	return f.first + (uint64(slot)-f.first)&positionMask
 }
 
 func (f *ttlMap[K, V]) push(e entry[K, V]) {
@@ -103,7 +101,7 @@ func (f *ttlMap[K, V]) push(e entry[K, V]) {
 
 // dropOldest drops the oldest entry, and its key unless it was noted anew since.
 func (f *ttlMap[K, V]) dropOldest() {
-	if i, _, found := f.probe(f.at(f.first).key); found && f.position(f.index[i].at) == f.first {
+	if i, _, found := f.probe(f.at(f.first).key); found && f.position(f.index[i]) == f.first {
 		f.unindex(i)
 	}
 	f.first++
@@ -117,42 +115,39 @@ func (f *ttlMap[K, V]) dropOldest() {
 }
 
 // probe finds a key's place in the index: where it is, or where it would be.
-func (f *ttlMap[K, V]) probe(key K) (i int, hash uint32, found bool) {
-	mask, hash := len(f.index)-1, uint32(f.hash(key))
-	for i = int(hash) & mask; f.index[i].at != 0; i = (i + 1) & mask {
-		if s := f.index[i]; s.hash == hash && f.at(f.position(s.at)).key == key {
-			return i, hash, true
+func (f *ttlMap[K, V]) probe(key K) (i int, tag uint32, found bool) {
+	mask, hash := len(f.index)-1, f.hash(key)
+	tag = uint32(hash) &^ positionMask
+	for i = int(hash) & mask; f.index[i] != 0; i = (i + 1) & mask {
+		if slot := f.index[i]; slot&^positionMask == tag && f.at(f.position(slot)).key == key {
+			return i, tag, true
 		}
 	}
-	return i, hash, false
+	return i, tag, false
 }
 
 // unindex frees a place and moves up what was pushed past it, so that lines
 // have no holes (Knuth, The Art of Computer Programming 6.4, algorithm R).
 func (f *ttlMap[K, V]) unindex(i int) {
 	mask := len(f.index) - 1
-	for j := (i + 1) & mask; f.index[j].at != 0; j = (j + 1) & mask {
-		home := int(f.index[j].hash) & mask
+	for j := (i + 1) & mask; f.index[j] != 0; j = (j + 1) & mask {
+		home := int(f.hash(f.at(f.position(f.index[j])).key)) & mask
 		if (j-home)&mask >= (j-i)&mask {
 			f.index[i] = f.index[j]
 			i = j
 		}
 	}
-	f.index[i] = slot{}
+	f.index[i] = 0
 	f.keys--
 }
 
 func (f *ttlMap[K, V]) resize(size int) {
-	old, mask := f.index, size-1
-	f.index = make([]slot, size)
-	for _, s := range old {
-		if s.at == 0 {
-			continue
+	old := f.index
+	f.index = make([]uint32, size)
+	for _, slot := range old {
+		if slot != 0 {
+			i, _, _ := f.probe(f.at(f.position(slot)).key)
+			f.index[i] = slot
 		}
-		i := int(s.hash) & mask
-		for f.index[i].at != 0 {
-			i = (i + 1) & mask
-		}
-		f.index[i] = s
 	}
 }

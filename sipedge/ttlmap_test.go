@@ -17,7 +17,7 @@ func (f *ttlMap[K, V]) settle(now call.Instant) {
 }
 
 // Against a map: a value stays for its time, also when a second one was noted
-// under its key, when hashes collide and where positions pass 2^32; and nothing
+// under its key, when hashes or tags collide and where positions wrap; and nothing
 // is left after it.
 func TestTTLMap(t *testing.T) {
 	const lifetime = call.Instant(32 * time.Second)
@@ -27,8 +27,8 @@ func TestTTLMap(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		spread := rapid.Uint64Range(1, 40).Draw(t, "spread")
-		f := newTTLMap[uint64, int](1<<20, func(key uint64) uint64 { return key % spread })
-		f.first = rapid.SampledFrom([]uint64{1, chunk - 3, 1<<32 - 5, 1<<33 - chunk - 1}).Draw(t, "first")
+		f := newTTLMap[uint64, int](1<<20, func(key uint64) uint64 { return key%spread | key%3<<30 })
+		f.first = rapid.SampledFrom([]uint64{1, chunk - 3, positionMask - 5, 1<<32 - 5, 1<<33 - chunk - 1}).Draw(t, "first")
 		f.end = f.first
 		naive := map[uint64]held{}
 		var now call.Instant
