@@ -24,6 +24,7 @@ type Overload struct {
 
 	mu     sync.Mutex // of what follows: the arithmetic between windows
 	target time.Duration
+	peers  int
 	last   time.Duration
 	over   int // windows in a row above the target
 	under  int // windows in a row with hardly a queue
@@ -54,12 +55,11 @@ const (
 	learning  = 0.10                  // the part of each correction that stays
 	probing   = 0.01                  // more is allowed for each window in a row with hardly a queue
 	mostShed  = 0.98                  // some calls must come in, to show that the edge is well again
-	mostRate  = 1e9
 )
 
 // NewOverload makes a controller that keeps waits about target.
 func NewOverload(target time.Duration, start Instant) *Overload {
-	o := &Overload{start: start}
+	o := &Overload{start: start, peers: 1}
 	o.Aim(target)
 	o.least.Store(math.MaxInt64)
 	o.until.Store(int64(window))
@@ -71,6 +71,13 @@ func (o *Overload) Aim(target time.Duration) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.target = max(target, time.Millisecond)
+}
+
+// SetPeers says among how many peers Rate is divided.
+func (o *Overload) SetPeers(n int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.peers = max(n, 1)
 }
 
 // Waited notes how long one message has waited.
@@ -106,7 +113,7 @@ func (o *Overload) turn(least, past time.Duration) {
 	if o.over++; least <= o.target {
 		o.over = 0
 	}
-	if o.under++; least > o.target/4 {
+	if o.under += int(past / window); least > o.target/4 {
 		o.under = 0
 	}
 	switch {
@@ -115,7 +122,7 @@ func (o *Overload) turn(least, past time.Duration) {
 	case o.usualRate > 0:
 		o.steer(least)
 	case o.over >= patience:
-		o.usualPart, o.usualRate = 1, max(o.pace, 1)
+		o.usualPart, o.usualRate = 1, max(o.pace, 1)*float64(o.peers) // the flood may be one peer's
 		o.steer(least)
 	}
 }
@@ -133,7 +140,8 @@ func (o *Overload) steer(wait time.Duration) {
 	change := 1 + learning*(correction-1) + probing*float64(o.under)
 	o.usualPart = min(max(o.usualPart*change, 1-mostShed), 1)
 	// Where peers that ignore the rate keep the queue long, lowering it only starves the others.
-	o.usualRate = min(max(o.usualRate*change, o.pace/2, 1), mostRate)
+	// A share of more than twice what comes in limits nobody, and would take long to bring down.
+	o.usualRate = max(min(o.usualRate*change, 2*o.pace*float64(o.peers)), o.pace/2, 1)
 	store(&o.rate, o.usualRate*correction)
 	if o.Part() > 0 || o.over >= patience {
 		store(&o.shed, min(max(1-o.usualPart*correction, 0), mostShed))
@@ -147,7 +155,7 @@ func store(a *atomic.Uint64, v float64) { a.Store(math.Float64bits(v)) }
 func (o *Overload) Part() float64 { return load(&o.shed) }
 
 // Rate is how many calls per second all peers together should send while they
-// can keep count, 0 for no limit.
+// can keep count, 0 for no limit. While some leave their shares unused, it is above the capacity.
 func (o *Overload) Rate() float64 { return load(&o.rate) }
 
 // Standing says whether the queue stands at a multiple of the target although

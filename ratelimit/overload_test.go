@@ -15,7 +15,7 @@ type line struct {
 	queue   []work
 	ringing []work  // answers on their way
 	backlog float64 // seconds until the queue moves again
-	trunks  float64 // among which the rate is divided; one of them calls
+	trunks  float64 // among which the rate is divided, for each one that calls
 	chance  *rand.Rand
 
 	served, refused int
@@ -87,15 +87,17 @@ func (l *line) reset() { l.served, l.refused, l.waits, l.worst, l.n = 0, 0, 0, 0
 // of the capacity. While the flood begins no message waits until it is sent again (T1).
 func TestOverloadKeepsGoodput(t *testing.T) {
 	for _, c := range []struct {
-		obey               string
-		load, trunks, want float64
+		obey                        string
+		load, trunks, calling, want float64
 	}{
-		{"", 2, 1, 0.87}, {"", 5, 1, 0.54},
-		{"loss", 2, 1, 0.98}, {"loss", 5, 1, 0.98},
-		{"rate", 2, 1, 0.98}, {"rate", 5, 1, 0.98}, {"rate", 2, 5, 0.98}, {"rate", 2, 100, 0.98},
+		{"", 2, 1, 1, 0.87}, {"", 5, 1, 1, 0.54},
+		{"loss", 2, 1, 1, 0.98}, {"loss", 5, 1, 1, 0.98},
+		{"rate", 2, 1, 1, 0.98}, {"rate", 5, 1, 1, 0.98},
+		{"rate", 2, 5, 1, 0.98}, {"rate", 2, 5, 5, 0.98}, {"rate", 2, 100, 1, 0.98}, {"rate", 2, 100, 20, 0.98},
 	} {
 		l := newLine()
-		l.trunks = c.trunks
+		l.trunks = c.trunks / c.calling
+		l.o.SetPeers(int(c.trunks))
 		l.run(8*time.Second, c.load, c.obey)
 		first := l.worst
 		l.reset()
@@ -149,6 +151,31 @@ func TestOverloadEnds(t *testing.T) {
 	l.o.Waited(0, l.now)
 	if l.o.Part() != 0 {
 		t.Errorf("after a minute's silence %.2f of calls would be refused", l.o.Part())
+	}
+}
+
+// Time ends an overload, not the number of messages.
+func TestOverloadEndsWithFewCalls(t *testing.T) {
+	l := newLine()
+	l.run(5*time.Second, 8, "")
+	for range 7 {
+		l.now = l.now.Add(500 * time.Millisecond)
+		l.o.Waited(0, l.now)
+	}
+	if l.o.Part() != 0 {
+		t.Errorf("%.2f of two calls a second would be refused", l.o.Part())
+	}
+}
+
+// The rate does not grow out of reach while a flood pauses.
+func TestOverloadReturns(t *testing.T) {
+	l := newLine()
+	l.run(5*time.Second, 3, "rate")
+	l.run(2500*time.Millisecond, 0.5, "rate")
+	l.run(2*time.Second, 3, "rate")
+	l.reset()
+	if l.run(5*time.Second, 3, "rate"); l.refused != 0 {
+		t.Errorf("%d calls of a peer that heeds the rate were refused", l.refused)
 	}
 }
 

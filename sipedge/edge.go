@@ -159,6 +159,7 @@ func New(p Parts) (*Edge, error) {
 	e.strangers.answers = ratelimit.NewSources(p.Config.Limits.PerSource.CPS, rand.Uint64(), e.epoch)
 	e.guard.init()
 	e.overload = ratelimit.NewOverload(p.Config.Limits.Overload.TargetQueueDelay, e.epoch)
+	e.overload.SetPeers(len(p.Config.Trunks))
 	e.bigTCP.until = map[netip.AddrPort]call.Instant{}
 	e.bgCtx, e.bgStop = context.WithCancel(context.Background())
 	e.numbers = ratelimit.NewNumbers(numberLimits(p.Config.Limits.PerNumber), numbersTracked, e.epoch)
