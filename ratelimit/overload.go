@@ -26,8 +26,9 @@ type Overload struct {
 	target time.Duration
 	peers  int
 	last   time.Duration
-	over   int // windows in a row above the target
-	under  int // windows in a row with hardly a queue
+	over   int    // windows in a row above the target
+	late   uint64 // calls let in during these
+	under  int    // windows in a row with hardly a queue
 	calls  uint64
 	pace   float64 // calls let in per second, smoothed
 
@@ -103,15 +104,16 @@ func (o *Overload) turn(least, past time.Duration) {
 	defer o.mu.Unlock()
 	begun := o.begun.Load()
 	o.pace += (float64(begun-o.calls)/past.Seconds() - o.pace) * 0.2
+	o.late += begun - o.calls
 	o.calls = begun
 	if past > idle || least == math.MaxInt64 {
-		o.last, o.over = 0, 0
+		o.last, o.over, o.late = 0, 0, 0
 		o.end()
 		return
 	}
 	o.last = least
 	if o.over++; least <= o.target {
-		o.over = 0
+		o.over, o.late = 0, 0
 	}
 	if o.under += int(past / window); least > o.target/4 {
 		o.under = 0
@@ -121,10 +123,17 @@ func (o *Overload) turn(least, past time.Duration) {
 		o.end()
 	case o.usualRate > 0:
 		o.steer(least)
-	case o.over >= patience:
+	case o.queued():
 		o.usualPart, o.usualRate = 1, max(o.pace, 1)*float64(o.peers) // the flood may be one peer's
 		o.steer(least)
 	}
+}
+
+// queued says whether there is a standing queue. A few calls that wait are none: they wait for a
+// busy host, and refusing them would not help.
+func (o *Overload) queued() bool {
+	const few = 20
+	return o.over >= patience && o.late > few
 }
 
 // end allows every call.
@@ -143,7 +152,7 @@ func (o *Overload) steer(wait time.Duration) {
 	// A share of more than twice what comes in limits nobody, and would take long to bring down.
 	o.usualRate = max(min(o.usualRate*change, 2*o.pace*float64(o.peers)), o.pace/2, 1)
 	store(&o.rate, o.usualRate*correction)
-	if o.Part() > 0 || o.over >= patience {
+	if o.Part() > 0 || o.queued() {
 		store(&o.shed, min(max(1-o.usualPart*correction, 0), mostShed))
 	}
 }

@@ -136,6 +136,20 @@ func TestOverloadLeavesTheHealthyAlone(t *testing.T) {
 	}
 }
 
+// On a busy host every message may wait. Refusing a handful of calls changes nothing of that.
+func TestOverloadNeedsCalls(t *testing.T) {
+	l := newLine()
+	l.run(time.Second, 0.5, "")
+	for i := range 10 {
+		l.now = l.now.Add(300 * time.Millisecond)
+		l.o.Waited(200*time.Millisecond, l.now)
+		if l.o.Part() != 0 {
+			t.Fatalf("call %d would be refused with a chance of %.2f", i+1, l.o.Part())
+		}
+		l.o.Began()
+	}
+}
+
 // When the flood is over nothing of it stays.
 func TestOverloadEnds(t *testing.T) {
 	l := newLine()
