@@ -1,6 +1,9 @@
 package sound
 
-import "math"
+import (
+	"math"
+	"math/cmplx"
+)
 
 // Heard is how loud one frequency is within samples, in dBm0: the algorithm of
 // Goertzel under a Hann window, so that a neighbour farther away than two
@@ -13,8 +16,10 @@ func Heard(pcm []int16, hertz float64) float64 {
 	step := 2 * math.Pi * hertz / Rate
 	c := 2 * math.Cos(step)
 	var s1, s2, weights float64
-	for i, x := range pcm {
-		w := hann(i, len(pcm))
+	window := newHann(len(pcm))
+	for _, x := range pcm {
+		w := window.weight()
+		window = window.next()
 		weights += w
 		s1, s2 = w*float64(x)+c*s1-s2, s1
 	}
@@ -23,9 +28,17 @@ func Heard(pcm []int16, hertz float64) float64 {
 	return inDBm0(4 * square / (weights * weights))
 }
 
-func hann(i, n int) float64 {
-	return 0.5 - 0.5*math.Cos(2*math.Pi*(float64(i)+0.5)/float64(n))
+// hann yields the weights of a Hann window by turning a point on the unit circle. A cosine for
+// each sample would be most of what a search for a tone costs.
+type hann struct{ at, turn complex128 }
+
+func newHann(samples int) hann {
+	half := cmplx.Rect(1, math.Pi/float64(samples))
+	return hann{at: half, turn: half * half}
 }
+
+func (h hann) weight() float64 { return 0.5 - 0.5*real(h.at) }
+func (h hann) next() hann      { return hann{h.at * h.turn, h.turn} }
 
 // Purity is how far a frequency stands above everything else in the samples, in
 // dB, at most 96. G.711 alone leaves a loud tone about 35 dB; speech or another
@@ -45,8 +58,10 @@ func Purity(pcm []int16, hertz float64) float64 {
 // weighted is Level under the window of Heard, so that the two compare.
 func weighted(pcm []int16) float64 {
 	var sum, weights float64
-	for i, x := range pcm {
-		w := hann(i, len(pcm))
+	window := newHann(len(pcm))
+	for _, x := range pcm {
+		w := window.weight()
+		window = window.next()
 		sum += w * w * float64(x) * float64(x)
 		weights += w * w
 	}
