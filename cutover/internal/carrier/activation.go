@@ -15,6 +15,7 @@ type Activation struct {
 	By      string    `json:"by"`
 	At      time.Time `json:"at"`              // when the carrier is asked
 	Desk    bool      `json:"desk,omitzero"`   // by the edge that took the wish, at once
+	Taken   time.Time `json:"taken,omitzero"`  // when an edge took the wish; it has the carrier wait
 	Held    time.Time `json:"held,omitzero"`   // when it agreed to wait for that, instead of going by its date
 	Waits   bool      `json:"waits,omitzero"`  // since then the hour of its date moves nothing
 	Asking  time.Time `json:"asking,omitzero"` // since when an edge asks it
@@ -70,7 +71,7 @@ func (a *Activation) Next(now time.Time, phase order.Phase, shut time.Time) Doin
 		since = a.Asked
 	}
 	switch {
-	case a.Over == "" && armed && now.Before(a.At) && a.Held.IsZero() && a.Trouble == "":
+	case a.Over == "" && armed && now.Before(a.At) && a.Held.IsZero() && a.Trouble == "" && !now.Before(a.Taken.Add(deskAsks)):
 		return Wait
 	case a.Over != "", armed && now.Before(a.At), phase == order.Arming, phase == order.Cancelling:
 		return Nothing

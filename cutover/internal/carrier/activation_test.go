@@ -16,6 +16,8 @@ func TestWhatAnActivationNeeds(t *testing.T) {
 	asked.Asked = at
 	held := planned
 	held.Held = at.Add(-time.Hour)
+	taken := planned
+	taken.Taken = at.Add(-2 * time.Minute)
 	asking := planned
 	asking.Asking = at
 	told, proven := asked, asked
@@ -28,6 +30,8 @@ func TestWhatAnActivationNeeds(t *testing.T) {
 		want    Doing
 	}{
 		{"just planned", planned, order.Armed, -1, Wait},
+		{"the edge that took the wish has the carrier wait", taken, order.Armed, -2, Nothing},
+		{"that edge has not done so", taken, order.Armed, -1, Wait},
 		{"before its instant", held, order.Armed, -1, Nothing},
 		{"at its instant", planned, order.Armed, 0, Ask},
 		{"cancelled before", planned, "", -1, CallOff},

@@ -63,7 +63,7 @@ func (s *activationService) Activate(ctx context.Context, by admin.Person, id st
 	if err := source.WouldActivate(link.Value.ID, port, at); err != nil {
 		return admin.Activation{}, admin.NewProblem(http.StatusConflict, "refused", "cutover %s: %s", id, err)
 	}
-	a := carrier.Activation{Carrier: link.Value.Carrier, ID: link.Value.ID, By: by.Name, At: at, Desk: !at.After(d.status.Now)}
+	a := carrier.Activation{Carrier: link.Value.Carrier, ID: link.Value.ID, By: by.Name, At: at, Taken: s.now(), Desk: !at.After(d.status.Now)}
 	if was := &p.Value; p.there() && was.Over == "" {
 		a.Waits, a.Tried = was.Waits, was.Tried // the carrier still knows of it
 	}
