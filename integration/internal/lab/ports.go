@@ -21,8 +21,8 @@ var given struct {
 }
 
 // FreePort returns a port that is free for UDP and TCP on 127.0.0.1 and ::1 and
-// that this process has not given out before.
-func FreePort(t testing.TB) int { return freePorts(t, 1) }
+// that this process has not given out before. The next port is kept free too: a softphone listens there for TLS.
+func FreePort(t testing.TB) int { return freePorts(t, 2) }
 
 // freePorts returns the first of n such ports in a row.
 func freePorts(t testing.TB, n int) int {
