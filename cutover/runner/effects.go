@@ -147,7 +147,7 @@ func (d *driver) beginGeneration(ctx context.Context, w cutover.Begin) error {
 func (d *driver) beginChain(ctx context.Context, number uint64) error {
 	_, _, err := d.opts.Chain.Init(ctx, number, string(d.edge.Self))
 	if err == nil {
-		d.log.Info("cutover: a chain begins on a store that had none", "edge", d.edge.Self)
+		d.log.Info("cutover: a chain begins on a store that had none", "member", d.edge.Self)
 	}
 	return err
 }
