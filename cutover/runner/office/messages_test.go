@@ -135,6 +135,10 @@ func TestCustomersAreTold(t *testing.T) {
 	m.isAway(false)
 	h.goes(h.Run)
 	h.until("what was missed", func() bool { return m.heard() == "sign, submitted, date 03-13" })
+	h.until("the record of the last delivery", func() bool {
+		o, err := h.Order(t.Context(), "o-1")
+		return err == nil && o.Messages[3].State != "waiting"
+	})
 
 	o, err := h.Order(t.Context(), "o-1")
 	h.must(err)
