@@ -45,6 +45,11 @@ func (c *checker) listener(path string, l Listener) {
 	if l.Sockets > 1 && l.Transport != "udp" {
 		c.mistake(under(path, "sockets"), "only udp listeners have several sockets", "remove it")
 	}
+	if p := under(path, "receive_buffer"); c.given(p) && l.Transport != "udp" {
+		c.mistake(p, "the kernel sizes the buffers of connections", "remove it")
+	} else if c.given(p) && (l.ReceiveBuffer < 64<<10 || l.ReceiveBuffer > 256<<20) {
+		c.mistake(p, l.ReceiveBuffer.String()+" is out of range", "write 64KiB to 256MiB")
+	}
 	c.advertise(path, l)
 	if l.Transport != "tls" {
 		for _, key := range []string{"cert", "key", "client_ca"} {

@@ -41,7 +41,9 @@ func Default() *Edge {
 	}
 }
 
-func defaultListener() Listener { return Listener{Transport: "udp", Sockets: 1} }
+func defaultListener() Listener {
+	return Listener{Transport: "udp", Sockets: 1, ReceiveBuffer: 4 << 20}
+}
 
 func defaultTrunk() Trunk {
 	return Trunk{Profile: "generic", Media: "direct", SessionTimer: "transparent"}

@@ -21,7 +21,8 @@ sip:
     # name: how trunks and routes refer to it; transport-port when left out.
     # advertise: host:port by which peers reach it; the address when left out,
     # needed when that is a wildcard. sockets: UDP sockets sharing the port.
-    - { name: outside-udp, transport: udp, address: "203.0.113.10:5060", sockets: 1 }
+    # receive_buffer: of each of them; the host's net.core.rmem_max bounds it.
+    - { name: outside-udp, transport: udp, address: "203.0.113.10:5060", sockets: 1, receive_buffer: 4MiB }
     - { name: outside-tcp, transport: tcp, address: "0.0.0.0:5060", advertise: "203.0.113.10:5060" }
     # client_ca asks peers for a certificate; trunks with tls_subject need one that it
     # vouches for, of any extended key usage. Others may show what they have, or none.

@@ -55,6 +55,8 @@ type Listener struct {
 	Key       Secret         `yaml:"key"`
 	ClientCA  string         `yaml:"client_ca"`
 	Sockets   int            `yaml:"sockets"` // UDP sockets sharing the port (SO_REUSEPORT); default 1
+
+	ReceiveBuffer ByteSize `yaml:"receive_buffer"` // of each UDP socket; default 4 MiB
 }
 
 // Trunk is who may send us calls, and how their provider speaks.

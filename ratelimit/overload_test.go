@@ -16,12 +16,13 @@ type line struct {
 	ringing []work  // answers on their way
 	backlog float64 // seconds until the queue moves again
 	trunks  float64 // among which the rate is divided, for each one that calls
+	room    int     // of the queue; 0 for no bound
 	chance  *rand.Rand
 
-	served, refused int
-	waits           time.Duration
-	worst           time.Duration
-	n               int
+	served, refused, lost int
+	waits                 time.Duration
+	worst                 time.Duration
+	n                     int
 }
 
 type work struct {
@@ -41,6 +42,10 @@ func (l *line) run(d time.Duration, load float64, obey string) {
 	for range int(d / time.Millisecond) {
 		l.now = l.now.Add(time.Millisecond)
 		l.arrive(load*capacity, obey)
+		if l.room > 0 && len(l.queue) > l.room {
+			l.queue, l.lost = l.queue[:l.room], l.lost+len(l.queue)-l.room
+			l.o.Overflowed()
+		}
 		for l.backlog = max(l.backlog, 0) - 1e-3; l.backlog < 0 && len(l.queue) > 0; l.queue = l.queue[1:] {
 			l.backlog += l.handle(l.queue[0], obey) / capacity
 		}
@@ -81,7 +86,7 @@ func (l *line) handle(w work, obey string) float64 {
 	return 1.0 / 3
 }
 
-func (l *line) reset() { l.served, l.refused, l.waits, l.worst, l.n = 0, 0, 0, 0, 0 }
+func (l *line) reset() { l.served, l.refused, l.lost, l.waits, l.worst, l.n = 0, 0, 0, 0, 0, 0 }
 
 // Beyond the capacity the queue stays about the target, and what is served is what refusals leave
 // of the capacity. While the flood begins no message waits until it is sent again (T1).
@@ -107,6 +112,50 @@ func TestOverloadKeepsGoodput(t *testing.T) {
 		if goodput < c.want || l.worst > 60*time.Millisecond || first >= 500*time.Millisecond {
 			t.Errorf("%+v: want that share of the capacity, and waits of 60 ms at most, at first under 500 ms", c)
 		}
+	}
+}
+
+// A queue that holds less than the target loses few messages all the same. The target comes back afterwards.
+func TestOverloadWithASmallQueue(t *testing.T) {
+	for obey, want := range map[string]float64{"": 0.80, "loss": 0.90, "rate": 0.90} {
+		l := newLine()
+		l.room = 40 // 7 ms
+		l.run(5*time.Second, 2, obey)
+		l.reset()
+		l.run(20*time.Second, 2, obey)
+		goodput := float64(l.served) / (20 * capacity)
+		t.Logf("%q: %.1f %% of capacity, %d of %d messages lost", obey, 100*goodput, l.lost, l.n)
+		if goodput < want || l.lost > l.n/100 {
+			t.Errorf("%q: want %.2f of the capacity, and 1 %% lost at most", obey, want)
+		}
+		if l.run(40*time.Second, 0.5, obey); l.o.target() != 20*time.Millisecond {
+			t.Errorf("%q: the target stays at %v", obey, l.o.target())
+		}
+	}
+}
+
+// Refusing a few calls does not help a queue that something else fills.
+func TestOverflowsNeedCalls(t *testing.T) {
+	l := newLine()
+	for range 200 {
+		l.o.Overflowed()
+		l.run(20*time.Millisecond, 0.05, "")
+	}
+	if l.refused != 0 {
+		t.Errorf("%d calls refused at 0.05 of capacity", l.refused)
+	}
+}
+
+// A few late messages of a quiet connection are no queue, however many calls the others bring.
+func TestOverloadNeedsMessages(t *testing.T) {
+	l := newLine()
+	quiet := l.o.Another(l.now)
+	for range 10 {
+		l.run(100*time.Millisecond, 0.5, "")
+		quiet.Waited(200*time.Millisecond, l.now)
+	}
+	if quiet.Part() != 0 {
+		t.Errorf("%.2f of its calls would be refused", quiet.Part())
 	}
 }
 

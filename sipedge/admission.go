@@ -15,6 +15,7 @@ import (
 	"github.com/speakops/sipedge/sipedge/observe"
 	"github.com/speakops/sipedge/sipedge/profile"
 	"github.com/speakops/sipedge/sipedge/records"
+	"github.com/speakops/sipedge/sipedge/transport"
 )
 
 // checkRoom says whether the edge or the trunk has no room for one more call. An
@@ -37,13 +38,13 @@ func (s *shard) checkRoom(t *trunk, psap bool, now call.Instant) (o profile.Outc
 	return 0, "", false
 }
 
-// shed says whether a new call is one too many for this edge as a whole. Nothing
+// shed says whether a new call is one too many for this edge. Nothing
 // inside a dialog is ever asked. A peer that keeps away by itself when it is told
 // to (RFC 7339) is left alone for as long as that helps.
-func (e *Edge) shed(top *topology, m *message.Message) bool {
+func (e *Edge) shed(top *topology, f transport.Flow, m *message.Message) bool {
 	part := ratelimit.Crowded(e.metrics.InFlight.Value(), int64(top.maxInflight))
-	if queue := e.overload.Part(); queue > part && (!listens(m.Via.Value) || e.overload.Standing(3)) {
-		part = queue
+	if queue := e.queues.limiting(f); queue.Part() > part && (!listens(m.Via.Value) || queue.Standing(3)) {
+		part = queue.Part()
 	}
 	return part > 0 && (part >= 1 || rand.Float64() < part)
 }

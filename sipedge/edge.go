@@ -109,7 +109,7 @@ type Edge struct {
 	relay     *media.Relay // nil: no call is anchored
 	numbers   *ratelimit.Numbers
 	callers   *ratelimit.Numbers
-	overload  *ratelimit.Overload
+	queues    *queues
 	prover    prover
 	guard     guard
 	testLines atomic.Int32 // calls to test lines
@@ -158,8 +158,7 @@ func New(p Parts) (*Edge, error) {
 	e.strangers.offenders = ratelimit.NewOffenders(rand.Uint64())
 	e.strangers.answers = ratelimit.NewSources(p.Config.Limits.PerSource.CPS, rand.Uint64(), e.epoch)
 	e.guard.init()
-	e.overload = ratelimit.NewOverload(p.Config.Limits.Overload.TargetQueueDelay, e.epoch)
-	e.overload.SetPeers(len(p.Config.Trunks))
+	e.queues = newQueues(p.Config, e.epoch)
 	e.bigTCP.until = map[netip.AddrPort]call.Instant{}
 	e.bgCtx, e.bgStop = context.WithCancel(context.Background())
 	e.numbers = ratelimit.NewNumbers(numberLimits(p.Config.Limits.PerNumber), numbersTracked, e.epoch)

@@ -1,6 +1,8 @@
 package sipedge
 
 import (
+	"time"
+
 	"github.com/speakops/sipedge/ratelimit"
 	"github.com/speakops/sipedge/ratelimit/shared"
 	"github.com/speakops/sipedge/routing"
@@ -54,7 +56,7 @@ func (st *status) TrunkLimits() []TrunkLimits {
 // Limits implements admin.LimitLister.
 func (st *status) Limits() admin.LimitList {
 	all := admin.LimitList{
-		InFlight: int(st.edge.metrics.InFlight.Value()), MaxFlight: st.edge.topology.Load().maxInflight, Shed: st.edge.overload.Part(),
+		InFlight: int(st.edge.metrics.InFlight.Value()), MaxFlight: st.edge.topology.Load().maxInflight, Shed: st.edge.queues.mostShed(time.Now()),
 		Dialogs: int(st.edge.metrics.Dialogs.Value()), MaxDialogs: maxDialogs,
 	}
 	for _, t := range st.TrunkLimits() {

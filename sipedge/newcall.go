@@ -23,7 +23,7 @@ func (s *shard) handleNewInvite(f transport.Flow, m *message.Message, top *topol
 		return
 	}
 	asked, emergency := t.routingCall(m)
-	if s.edge.shed(top, m) && !asked.PSAP && !emergency && s.edge.unready() == "" {
+	if s.edge.shed(top, f, m) && !asked.PSAP && !emergency && s.edge.unready() == "" {
 		// This check comes first, because it must stay cheap under overload.
 		s.replies.refuseCall(f, m, t, &asked, profile.Overload, becauseOverload, key, id, now)
 		return
@@ -60,7 +60,7 @@ func (s *shard) handleNewInvite(f transport.Flow, m *message.Message, top *topol
 		s.ladder.tape.Begin(inv.id, inv.ladderStart(time.Duration(now), t.override))
 	}
 	s.ladder.belongs(inv.id, t.actor)
-	s.edge.overload.Began()
+	s.edge.queues.began()
 	inv.trying(m)
 	// decide returns Carry, Refuse or Wait; on Carry, step sends the INVITE to the first gateway.
 	inv.step(inv.decide(now), nil, now)

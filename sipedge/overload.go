@@ -4,14 +4,14 @@ import (
 	"bytes"
 	"strconv"
 	"time"
+
+	"github.com/speakops/sipedge/ratelimit"
+	"github.com/speakops/sipedge/sipedge/transport"
 )
 
 // waited notes how long a message has been in the kernel's socket buffer, which is the only
 // queue before a call.
-func (e *Edge) waited(d time.Duration, at time.Time) {
-	e.overload.Waited(d, at)
-	e.metrics.QueueDelay.Observe(d)
-}
+func (e *Edge) waited(d time.Duration, _ time.Time) { e.metrics.QueueDelay.Observe(d) }
 
 // The edge is a server of RFC 7339 and RFC 7415: a peer that writes oc into its Via learns
 // from every response how much less it should send.
@@ -29,7 +29,7 @@ func listens(via []byte) bool {
 
 // feedback writes the state of this edge's load into the topmost Via of a response
 // whose peer has offered to heed it (RFC 7339 section 5.5); b itself otherwise.
-func (wr *wire) feedback(b []byte) []byte {
+func (wr *wire) feedback(f transport.Flow, b []byte) []byte {
 	if !bytes.Contains(b[:min(len(b), 1024)], ocMark) {
 		return b
 	}
@@ -49,7 +49,7 @@ func (wr *wire) feedback(b []byte) []byte {
 		last = p[1]
 	}
 	out = append(out, value[last:]...)
-	out = wr.shard.edge.appendLoad(out, rate)
+	out = appendLoad(out, wr.shard.edge.queues.limiting(f), rate)
 	out = append(out, b[to:]...)
 	wr.patched = out
 	return out
@@ -58,14 +58,10 @@ func (wr *wire) feedback(b []byte) []byte {
 // appendLoad appends the four parameters: for the loss algorithm the percentage
 // not to send, for the rate algorithm (RFC 7415) the requests per second this
 // peer may send. A validity of 0 ends all control (section 5.6).
-func (e *Edge) appendLoad(b []byte, rate bool) []byte {
-	value, algo, valid := int(e.overload.Part()*100+0.5), "loss", ocFor
+func appendLoad(b []byte, load *ratelimit.Overload, rate bool) []byte {
+	value, algo, valid := int(load.Part()*100+0.5), "loss", ocFor
 	if rate {
-		algo = "rate"
-		value = int(e.overload.Rate() / float64(max(1, len(e.topology.Load().trunks))))
-		if e.overload.Rate() > 0 {
-			value = max(value, 1)
-		}
+		value, algo = load.Share(), "rate"
 	}
 	if value == 0 {
 		valid = "0"

@@ -8,22 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/ratelimit"
 	"github.com/speakops/sipedge/sipedge/message"
+	"github.com/speakops/sipedge/sipedge/transport"
 )
 
 // crowd is an edge whose queue has stood for three seconds.
-func crowd() *Edge {
-	now := time.Now().Add(-10 * time.Second)
-	e := &Edge{overload: ratelimit.NewOverload(20*time.Millisecond, now)}
-	for range 3000 {
-		now = now.Add(time.Millisecond)
-		e.overload.Began()
-		e.overload.Waited(100*time.Millisecond, now)
-	}
-	e.topology.Store(&topology{trunks: make([]*trunk, 2)})
-	return e
-}
+func crowd() *Edge { return &Edge{queues: overloaded(transport.Flow{}, time.Now())} }
 
 func TestFeedback(t *testing.T) {
 	e := crowd()
@@ -42,7 +32,7 @@ func TestFeedback(t *testing.T) {
 		{"Via: SIP/2.0/UDP h;branch=z9hG4bKa;x=\";oc\"", "", nil},
 	} {
 		b := []byte("SIP/2.0 100 Trying\r\nTo: <sip:x@h>\r\n" + c.via + "\r\nVia: SIP/2.0/UDP below;branch=z9hG4bKc;oc\r\nContent-Length: 0\r\n\r\n")
-		got := string(s.wire.feedback(b))
+		got := string(s.wire.feedback(transport.Flow{}, b))
 		if c.told == nil {
 			if got != string(b) {
 				t.Errorf("%s: nothing was asked, and it became\n%s", c.via, got)
@@ -72,7 +62,7 @@ func FuzzFeedback(f *testing.F) {
 	s := newShard(crowd(), maphash.MakeSeed())
 	f.Fuzz(func(t *testing.T, b []byte) {
 		in := bytes.Clone(b)
-		out := s.wire.feedback(b)
+		out := s.wire.feedback(transport.Flow{}, b)
 		if !bytes.Equal(in, b) {
 			t.Fatal("its argument was changed")
 		}

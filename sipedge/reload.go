@@ -32,8 +32,7 @@ func (e *Edge) Reload(c *configs.Edge) error {
 	e.numbers.Set(numberLimits(c.Limits.PerNumber))
 	e.callers.Set(numberLimits(c.Limits.PerCaller))
 	e.strangers.answers.Set(c.Limits.PerSource.CPS)
-	e.overload.Aim(c.Limits.Overload.TargetQueueDelay)
-	e.overload.SetPeers(len(c.Trunks))
+	e.queues.configure(c)
 	for i, t := range c.Trunks {
 		top.trunks[i].limits.Set(trunkLimits(t), time.Now())
 	}

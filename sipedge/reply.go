@@ -51,7 +51,7 @@ func (r *responder) sendReply(f transport.Flow, m *message.Message, b []byte) {
 	// The response goes over the connection that the request came on, or not at all: a peer
 	// that closes it must not make the edge open one to a port of the peer's choice.
 	to := returnFlow(f, &m.Via)
-	r.shard.edge.sent(to, r.shard.wire.send(to, r.shard.ladder.peer, r.shard.wire.feedback(b)))
+	r.shard.edge.sent(to, r.shard.wire.send(to, r.shard.ladder.peer, r.shard.wire.feedback(f, b)))
 }
 
 // refuseCall refuses a call before it is decided, and its retransmissions too, which may be

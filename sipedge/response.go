@@ -42,6 +42,9 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 		}
 		l := &tx.legs[c.leg]
 		s.ladder.belongs(tx.id, l.actor())
+		if !l.heard && !tx.reinvite.on {
+			s.edge.queues.gatewayResponded(f)
+		}
 		l.tcpFirst = false // it got through
 		l.heard = true
 		l.ringing = l.ringing || m.Status > 100 && m.Status < 200

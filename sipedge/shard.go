@@ -248,6 +248,7 @@ func (k sink) Standing(f transport.Flow, names []string) transport.Standing {
 // sent on that flow.
 func (k sink) Lost(f transport.Flow, err error) {
 	k.e.log.Debug("connection lost", "peer", f.Peer.String(), "error", err)
+	k.e.queues.closed(f)
 	now := k.e.now()
 	for _, s := range k.e.shards {
 		s.lost(f, err, now)

@@ -17,9 +17,9 @@ import (
 // transportOptions are the listeners of a configuration, and what their sockets
 // ask of the edge.
 func (e *Edge) transportOptions(c *configs.Edge) transport.Options {
-	o := transport.Options{Net: e.parts.Net, PerSourceConns: c.Limits.PerSourceConns, MaxConns: c.Limits.Conns, Logf: e.alerts.socketsLog, Waited: e.waited, Stranger: e.strangers.stranger, Dropped: e.alerts.dropped, Unsent: e.sent, Handshake: e.strangers.handshake, Unproven: e.strangers.unproven}
+	o := transport.Options{Net: e.parts.Net, PerSourceConns: c.Limits.PerSourceConns, MaxConns: c.Limits.Conns, Logf: e.alerts.socketsLog, Waited: e.waited, Backlog: e.queues.backlog, Stranger: e.strangers.stranger, Dropped: e.alerts.dropped, Unsent: e.sent, Handshake: e.strangers.handshake, Unproven: e.strangers.unproven}
 	for i, l := range c.SIP.Listen {
-		one := transport.Listener{Name: l.Name, Proto: protoNamed(l.Transport), Address: l.Address, Sockets: l.Sockets}
+		one := transport.Listener{Name: l.Name, Proto: protoNamed(l.Transport), Address: l.Address, Sockets: l.Sockets, ReceiveBuffer: int(l.ReceiveBuffer)}
 		if one.Proto == transport.TLS {
 			one.TLS = e.certs.at[i].Load().Clone()
 			one.TLS.GetConfigForClient = func(*tls.ClientHelloInfo) (*tls.Config, error) { return e.certs.at[i].Load(), nil }

@@ -86,8 +86,8 @@ func (wr *wire) flowTo(t gateway.Target, out int) (transport.Flow, error) {
 // 18.2.2): over the same connection, or when that is gone over another one of the
 // same peer, or a new one to the port that its Via names.
 func (wr *wire) respond(to *returnPath, b []byte) {
-	b = wr.feedback(b)
 	f := to.flow
+	b = wr.feedback(f, b)
 	err := wr.send(f, to.actor, b)
 	if f.Proto == transport.UDP || !errors.Is(err, transport.ErrGone) {
 		wr.shard.edge.sent(f, err)

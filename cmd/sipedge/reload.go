@@ -124,6 +124,7 @@ func keepStarted(started, next *configs.Edge) (waiting []string) {
 	})
 	for i := range min(len(started.SIP.Listen), len(next.SIP.Listen)) {
 		keep(fmt.Sprintf("sip.listen[%d].sockets", i), reflect.ValueOf(started.SIP.Listen[i].Sockets), reflect.ValueOf(&next.SIP.Listen[i].Sockets).Elem())
+		keep(fmt.Sprintf("sip.listen[%d].receive_buffer", i), reflect.ValueOf(started.SIP.Listen[i].ReceiveBuffer), reflect.ValueOf(&next.SIP.Listen[i].ReceiveBuffer).Elem())
 	}
 	if (started.Admin.TLS == nil) != (next.Admin.TLS == nil) {
 		keep("admin.tls", reflect.ValueOf(started.Admin.TLS), reflect.ValueOf(&next.Admin.TLS).Elem())

@@ -48,7 +48,7 @@ func TestEveryKeyIsReadAgainOrNamed(t *testing.T) {
 	in := func(list []string, key string) bool {
 		return slices.ContainsFunc(list, func(k string) bool { return key == k || strings.HasPrefix(key, k+".") })
 	}
-	named := append([]string{"sip.listen.sockets"}, readAtStart...)
+	named := append([]string{"sip.listen.sockets", "sip.listen.receive_buffer"}, readAtStart...)
 	for _, key := range keys(reflect.TypeFor[configs.Edge](), "") {
 		if in(readAgain, key) == in(named, key) {
 			t.Errorf("%s must be in one of readAtStart and readAgain", key)
@@ -86,6 +86,7 @@ func TestReloadNamesWhatWaits(t *testing.T) {
 		next, err := read()
 		if err == nil {
 			next.Edge.ID, next.Redis.Prefix, next.Redis.Writer, next.SIP.Listen[0].Sockets = "edge-9", "other", &configs.RedisUser{Username: "w"}, 7
+			next.SIP.Listen[0].ReceiveBuffer = 1 << 20
 			next.Cutover.Webhooks = []configs.Webhook{{URL: receiver.URL}}
 		}
 		return next, err
@@ -115,7 +116,7 @@ func TestReloadNamesWhatWaits(t *testing.T) {
 	defer c.Close()
 	for range 2 {
 		got, err := c.ReloadConfig(ctx)
-		if want := []string{"edge.id", "redis.prefix", "redis.writer", "sip.listen[0].sockets"}; err != nil || !slices.Equal(got.WaitForRestart, want) {
+		if want := []string{"edge.id", "redis.prefix", "redis.writer", "sip.listen[0].sockets", "sip.listen[0].receive_buffer"}; err != nil || !slices.Equal(got.WaitForRestart, want) {
 			t.Errorf("%q wait for a restart, want %q: %v", got.WaitForRestart, want, err)
 		}
 	}

@@ -48,12 +48,17 @@ func (l *Layer) bindUDP(ctx context.Context, p *port, i uint8, network string) e
 		}
 		probe.Close()
 	}
+	var siblings *slowest
+	if n > 1 {
+		siblings = new(slowest)
+	}
 	for range n {
 		pc, err := l.net(n).ListenPacket(ctx, network, p.bound)
 		if err == nil {
 			p.bound = addrPort(pc.LocalAddr())
 			var s *socket
 			if s, err = newSocket(l, i, pc); err == nil {
+				s.gauge.siblings = siblings
 				p.sockets = append(p.sockets, s)
 				continue
 			}

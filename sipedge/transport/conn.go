@@ -23,6 +23,7 @@ type conn struct {
 	key    peerKey
 	names  []string
 	out    outbox
+	gauge  gauge
 
 	older, newer *conn // neighbours among the connections of one host; guarded by connTable.mu
 	calls        int   // that came or went over it; guarded by connTable.mu
@@ -100,6 +101,8 @@ func (k *clock) due() time.Time {
 // read frames and delivers messages until the stream or our patience ends.
 func (c *conn) read() error {
 	o := &c.l.o
+	// Only a connection with calls is given a larger buffer: on some trunks anybody may connect.
+	c.gauge.full = func() bool { return c.l.conns.needed(c) && c.wire.in.full(c.wire.raw) }
 	buf := frame.Buffer{Max: o.MaxMessage}
 	k := clock{idle: min(firstIdle, o.IdleTimeout), message: o.ReadTimeout, last: time.Now()}
 	if c.opened {
@@ -159,7 +162,7 @@ func (c *conn) take(buf *frame.Buffer, k *clock) (took bool, err error) {
 			}
 			continue
 		}
-		c.l.framed(c.flow, it, c.wire.stamp())
+		c.l.framed(c, it)
 		if it.Kind == frame.Fatal {
 			if it.Verdict.Action == gate.Refuse {
 				return took, errAnswered
@@ -173,14 +176,15 @@ func (c *conn) take(buf *frame.Buffer, k *clock) (took bool, err error) {
 
 var pong = []byte("\r\n")
 
-// framed hands one message of a connection to the gate's verdict. stamp is when the
-// kernel got the last that was read, 0 when unknown.
-func (l *Layer) framed(f Flow, it frame.Item, stamp int64) {
+// framed hands one message of a connection to the gate's verdict.
+func (l *Layer) framed(c *conn, it frame.Item) {
+	f, at := c.flow, time.Now()
 	defer l.recoverPanic(f)
 	l.counters.Received[f.Proto].Add(1)
 	m := l.pool.Get().(*message.Message)
 	defer l.pool.Put(m)
-	l.deliver(f, m, it.Verdict, it.Bytes, stamp)
+	c.gauge.report(&l.o, f, c.wire.stamp(), at)
+	l.deliver(f, m, it.Verdict, it.Bytes, at)
 }
 
 // why names the end of a stream.

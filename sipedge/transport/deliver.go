@@ -25,16 +25,18 @@ var faults = func() (f [gate.Reasons]message.Fault) {
 // datagram takes one datagram from the wire to the sink: size, standing, gate,
 // parser. Of a stranger's datagram nothing is looked at but its source.
 // stamp is when the kernel got it, in nanoseconds of Unix time, 0 when unknown.
-func (l *Layer) datagram(m *message.Message, listener uint8, b []byte, from netip.AddrPort, stamp int64) {
-	f := Flow{Proto: UDP, Listener: listener, Peer: from}
+func (l *Layer) datagram(s *socket, b []byte, from netip.AddrPort, stamp int64) {
+	f := Flow{Proto: UDP, Listener: s.listener, Peer: from}
 	defer l.recoverPanic(f)
 	l.counters.Received[UDP].Add(1)
 	if len(b) <= keepAlive {
 		l.counters.Dropped[gate.KeepAlive].Add(1)
+		s.drops.strangers++ // its source is not looked up
 		return
 	}
 	if l.sink.Standing(f, nil) == Stranger {
 		l.counters.Strangers.Add(1)
+		s.drops.strangers++
 		l.o.Stranger(f, b)
 		return
 	}
@@ -42,24 +44,13 @@ func (l *Layer) datagram(m *message.Message, listener uint8, b []byte, from neti
 	if len(b) > l.o.MaxDatagram && v.Action != gate.Drop {
 		v.Action, v.Reason = gate.Refuse, gate.TooLarge
 	}
-	l.deliver(f, m, v, b, stamp)
-}
-
-// waited tells how long a message has lain in the kernel. Where the wall clock
-// was stepped in between the answer is nonsense, and nobody hears it.
-func (l *Layer) waited(stamp int64, at time.Time) {
-	if stamp == 0 || l.o.Waited == nil {
-		return
-	}
-	if d := time.Duration(at.UnixNano() - stamp); d >= 0 && d < time.Minute {
-		l.o.Waited(d, at)
-	}
+	at := time.Now()
+	s.gauge.report(&l.o, f, stamp, at)
+	l.deliver(f, &s.msg, v, b, at)
 }
 
 // deliver carries out the gate's verdict on one message.
-func (l *Layer) deliver(f Flow, m *message.Message, v gate.Verdict, b []byte, stamp int64) {
-	at := time.Now()
-	l.waited(stamp, at)
+func (l *Layer) deliver(f Flow, m *message.Message, v gate.Verdict, b []byte, at time.Time) {
 	if v.Action == gate.Drop {
 		if l.counters.Dropped[v.Reason].Add(1); v.Reason != gate.KeepAlive {
 			l.o.Dropped(f, v.Reason)

@@ -25,6 +25,12 @@ func (o Options) withDefaults() Options {
 	for i := range o.Listeners {
 		o.Listeners[i].TLS = noted(o.Listeners[i].TLS)
 	}
+	if o.Waited == nil {
+		o.Waited = func(time.Duration, time.Time) {}
+	}
+	if o.Backlog == nil {
+		o.Backlog = func(Flow, Backlog) {}
+	}
 	if o.Stranger == nil {
 		o.Stranger = func(Flow, []byte) {}
 	}

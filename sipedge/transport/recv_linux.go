@@ -20,6 +20,8 @@ type inlet struct {
 	n     int
 	errno syscall.Errno
 	recv  func(fd uintptr) bool
+
+	enlarged bool
 }
 
 // newInlet asks for stamps; where there are none package net may as well read.
@@ -68,3 +70,21 @@ func (in *inlet) read(raw syscall.RawConn, b []byte) (int, error) {
 }
 
 func (in *inlet) stamp() int64 { return in.ctl.stamp(int(in.hdr.Controllen)) }
+
+// full says whether more than half of the receive buffer is in use. From there on TCP holds the
+// sender back, and messages queue up at the peer, where their wait cannot be seen. The kernel sizes
+// the buffer for the round trip, often a few milliseconds of work, so it is enlarged first.
+func (in *inlet) full(raw syscall.RawConn) (full bool) {
+	_ = raw.Control(func(fd uintptr) {
+		info := memInfo(fd)
+		full = info[unix.SK_MEMINFO_RMEM_ALLOC] > info[unix.SK_MEMINFO_RCVBUF]/2
+		if full && !in.enlarged {
+			// Linux makes room for a low-water mark, within net.ipv4.tcp_rmem, and keeps the room.
+			// SO_RCVBUF would be cut down to net.core.rmem_max.
+			_ = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_RCVLOWAT, socketBuffer)
+			_ = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_RCVLOWAT, 1)
+			full, in.enlarged = false, true
+		}
+	})
+	return full
+}

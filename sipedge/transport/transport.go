@@ -72,6 +72,8 @@ type Listener struct {
 	// Nameless says that nobody's client certificate would matter here now, so that
 	// a stranger is not worth a handshake (asked per connection; nil: as TLS says).
 	Nameless func() bool
+	// ReceiveBuffer is the bytes that each UDP socket asks the kernel for; 0 means 4 MiB.
+	ReceiveBuffer int
 }
 
 // Net makes sockets; tests put an in-memory network here.
@@ -95,6 +97,7 @@ type Options struct {
 	DialTimeout    time.Duration                            // (3 s)
 	QueueBytes     int                                      // bytes waiting on one connection (1 MiB)
 	Waited         func(d time.Duration, at time.Time)      // told how long a message of a known source has lain in the kernel (nobody)
+	Backlog        func(f Flow, b Backlog)                  // told before each such message how far behind its listener or connection is (nobody)
 	Stranger       func(f Flow, b []byte)                   // told of each datagram, or with nil each connection, of a Stranger (nobody)
 	Handshake      func(f Flow) bool                        // asked before a TLS handshake with a peer whose address says nothing; false hangs up (always true)
 	Unproven       func(f Flow, why error)                  // told of each TLS handshake with a peer that failed (nobody)

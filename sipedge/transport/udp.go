@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"net"
@@ -24,6 +25,8 @@ type socket struct {
 	kernel   *kernelSocket  // the kernel's sockets on Linux, else nil and
 	pc       net.PacketConn // package net's, or a test's
 
+	gauge  gauge
+	drops  drops
 	out    outbox
 	failed atomic.Pointer[time.Time] // when the kernel last refused a datagram
 }
@@ -40,15 +43,17 @@ func newSocket(l *Layer, listener uint8, pc net.PacketConn) (*socket, error) {
 	if !ok {
 		return s, nil
 	}
-	k, err := takeOver(c)
+	wanted := cmp.Or(l.o.Listeners[listener].ReceiveBuffer, socketBuffer)
+	k, err := takeOver(c, wanted)
 	if k == nil {
 		return s, err
 	}
-	if got := k.room(); got < socketBuffer {
+	if got := k.room(); got < wanted {
 		l.o.Logf(int(slog.LevelWarn), "the kernel gave a small receive buffer; raise net.core.rmem_max",
-			"listener", l.o.Listeners[listener].Name, "bytes", got, "wanted", socketBuffer)
+			"listener", l.o.Listeners[listener].Name, "bytes", got, "wanted", wanted)
 	}
 	s.kernel, s.pc = k, nil
+	s.gauge.full = func() bool { return s.drops.overflowed(k.drops(), time.Now()) }
 	return s, nil
 }
 
@@ -97,7 +102,7 @@ func (s *socket) read() {
 func (s *socket) readSome() error {
 	if s.kernel != nil {
 		return s.kernel.read(&s.l.batch, func(b []byte, from netip.AddrPort, stamp int64) {
-			s.l.datagram(&s.msg, s.listener, b, from, stamp)
+			s.l.datagram(s, b, from, stamp)
 		})
 	}
 	buf := make([]byte, maxUDP)
@@ -108,14 +113,14 @@ func (s *socket) readSome() error {
 			if err != nil {
 				return err
 			}
-			s.l.datagram(&s.msg, s.listener, buf[:n], unmap(from), 0)
+			s.l.datagram(s, buf[:n], unmap(from), 0)
 			continue
 		}
 		n, from, err := s.pc.ReadFrom(buf)
 		if err != nil {
 			return err
 		}
-		s.l.datagram(&s.msg, s.listener, buf[:n], addrPort(from), 0)
+		s.l.datagram(s, buf[:n], addrPort(from), 0)
 	}
 	return nil
 }

@@ -68,7 +68,7 @@ type mmsghdr struct {
 
 // takeOver makes a kernelSocket of c, which is closed: a duplicate descriptor
 // keeps the port, and the poller forgets the original.
-func takeOver(c *net.UDPConn) (*kernelSocket, error) {
+func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
 	rc, err := c.SyscallConn()
 	if err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func takeOver(c *net.UDPConn) (*kernelSocket, error) {
 	}
 	if err == nil {
 		c.Close()
-		err = k.tune()
+		err = k.tune(receiveBuffer)
 	}
 	if err != nil {
 		return nil, err
@@ -100,14 +100,14 @@ func takeOver(c *net.UDPConn) (*kernelSocket, error) {
 }
 
 // tune sets the socket's options.
-func (k *kernelSocket) tune() error {
+func (k *kernelSocket) tune(receiveBuffer int) error {
 	domain, err := unix.GetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_DOMAIN)
 	if err != nil {
 		return err
 	}
 	k.six = domain == unix.AF_INET6
-	if unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, socketBuffer) != nil {
-		unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUF, socketBuffer)
+	if unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, receiveBuffer) != nil {
+		unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUF, receiveBuffer)
 	}
 	if unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_SNDBUFFORCE, socketBuffer) != nil {
 		unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_SNDBUF, socketBuffer)
@@ -280,12 +280,12 @@ func (k *kernelSocket) drops() uint32 {
 		return 0
 	}
 	defer k.leave()
-	var info [9]uint32
+	return memInfo(uintptr(k.fd))[unix.SK_MEMINFO_DROPS]
+}
+
+// memInfo is a socket's SO_MEMINFO; what the kernel does not say is 0.
+func memInfo(fd uintptr) (info [unix.SK_MEMINFO_VARS]uint32) {
 	size := uint32(unsafe.Sizeof(info))
-	_, _, errno := syscall.Syscall6(unix.SYS_GETSOCKOPT, uintptr(k.fd), unix.SOL_SOCKET, unix.SO_MEMINFO,
-		uintptr(unsafe.Pointer(&info)), uintptr(unsafe.Pointer(&size)), 0)
-	if errno != 0 || uintptr(size) < unsafe.Sizeof(info) {
-		return 0
-	}
-	return info[8]
+	syscall.RawSyscall6(unix.SYS_GETSOCKOPT, fd, unix.SOL_SOCKET, unix.SO_MEMINFO, uintptr(unsafe.Pointer(&info)), uintptr(unsafe.Pointer(&size)), 0)
+	return info
 }

@@ -22,7 +22,7 @@ func TestFragmentationIsAllowed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		k, err := takeOver(pc.(*net.UDPConn))
+		k, err := takeOver(pc.(*net.UDPConn), socketBuffer)
 		if err != nil {
 			t.Fatal(err)
 		}

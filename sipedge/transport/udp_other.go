@@ -14,8 +14,8 @@ type kernelSocket struct{}
 
 // takeOver asks for large buffers, takes what the system gives, and leaves the
 // socket with package net.
-func takeOver(c *net.UDPConn) (*kernelSocket, error) {
-	c.SetReadBuffer(socketBuffer)
+func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
+	c.SetReadBuffer(receiveBuffer)
 	c.SetWriteBuffer(socketBuffer)
 	return nil, nil
 }
@@ -39,3 +39,4 @@ type inlet struct{}
 func newInlet(syscall.RawConn) *inlet                    { return nil }
 func (*inlet) read(syscall.RawConn, []byte) (int, error) { return 0, errors.ErrUnsupported }
 func (*inlet) stamp() int64                              { return 0 }
+func (*inlet) full(syscall.RawConn) bool                 { return false }

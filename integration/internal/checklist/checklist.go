@@ -72,7 +72,7 @@ var Rows = []Row{
 	{"rate limiting", "emergency call-backs of trunks trusted for them are never limited, emergency numbers never quiet",
 		[]string{"integration/ladder:TestProviderPSAPCallback", "integration/ladder:TestOverload", "integration/ladder:TestProviderEmergencyNumbers", "integration/ladder:TestProviderEmergencyNumberOverTheLimit"}},
 	{"overload", "measured by waits, new calls first, never what belongs to a call, and peers are told",
-		[]string{"ratelimit:TestOverloadKeepsGoodput", "ratelimit:TestOverloadLeavesTheHealthyAlone", "ratelimit:TestOverloadEnds", "sipedge/transport:TestWaitsAreMeasured", "integration/ladder:TestOverload", "integration/ladder:TestOverloadControlIsOffered", "sipedge:TestFeedback", "sipedge:FuzzFeedback"}},
+		[]string{"ratelimit:TestOverloadKeepsGoodput", "ratelimit:TestOverloadLeavesTheHealthyAlone", "ratelimit:TestOverloadEnds", "sipedge/transport:TestWaitsAreMeasured", "integration:TestAFloodIsSeenInAnyQueue", "integration/ladder:TestOverload", "integration/ladder:TestOverloadControlIsOffered", "sipedge:TestFeedback", "sipedge:FuzzFeedback"}},
 	{"scanners", "counted and dropped, in a table of fixed size that never bans", []string{"sipedge:TestScannersAreKnown", "ratelimit:TestOffendersOutliveAFlood", "ratelimit:TestOldOffendersAreForgotten"}},
 	{"floods", "a trusted trunk loses no call beside any of them", []string{"integration/siege:TestSiege"}},
 	{"slow peers", "connections are capped by source and in all, and closed in time",
