@@ -19,6 +19,8 @@ type overload struct {
 	Twice  time.Duration `default:"24s" help:"Length of each stretch beyond the capacity."`
 	Ignore float64       `default:"0.80" help:"Of the capacity that must be answered where callers ignore the edge."`
 	Obey   float64       `default:"0.95" help:"Of the capacity that must be answered where callers speak RFC 7339 or 7415."`
+	Trunk  string        `default:"udp" enum:"udp,apart,tcp" help:"How calls come: udp to the listener of the gateways, apart to a UDP listener of their own, or tcp."`
+	Buffer string        `help:"The edge's receive_buffer; 208KiB is what many hosts allow at most."`
 	First  float64       `hidden:""` // has no effect, and is still accepted
 }
 
@@ -26,7 +28,13 @@ type overload struct {
 // says. A machine's speed changes from minute to minute by more than the bounds allow, so the
 // capacity is measured at the same time, at a second edge.
 func (o *overload) Run(ctx context.Context, b *bench) error {
-	flooded, stop, err := o.start(ctx, b.Site, site.Edge("edge", "too many calls", b.edge, site.Settings{QueueDelay: 20 * time.Millisecond}))
+	plain := site.Settings{Apart: o.Trunk == "apart"}
+	if o.Trunk == "tcp" {
+		plain.Transport = "tcp"
+	}
+	controlled := plain
+	controlled.QueueDelay, controlled.Buffer = 20*time.Millisecond, o.Buffer
+	flooded, stop, err := o.start(ctx, b.Site, site.Edge("edge", "too many calls", b.edge, controlled))
 	if err != nil {
 		return err
 	}
@@ -36,12 +44,12 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 		return err
 	}
 	defer twin.Close()
-	reference, stopReference, err := o.start(ctx, twin, site.Edge("reference", "as many calls as it can carry", b.edge, site.Settings{}))
+	reference, stopReference, err := o.start(ctx, twin, site.Edge("reference", "as many calls as it can carry", b.edge, plain))
 	if err != nil {
 		return err
 	}
 	defer stopReference()
-	_, capacity, err := face(ctx, flooded, reference, patient(o.For, ""))
+	_, capacity, err := face(ctx, flooded, reference, patient(site.Crowd{For: o.For, Settle: o.For / 3, TCP: o.Trunk == "tcp"}))
 	if err != nil {
 		return err
 	}
@@ -49,7 +57,7 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 	var short error
 	for _, obey := range []string{"", "loss", "rate"} {
 		var t site.Turnout
-		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Obey: obey}
+		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Obey: obey, TCP: o.Trunk == "tcp"}
 		if t, capacity, err = face(ctx, flooded, reference, crowd); err != nil {
 			return err
 		}
@@ -71,17 +79,17 @@ func (o *overload) start(ctx context.Context, at *site.Site, edge site.System) (
 	return r, func() { undo(); r.Stop() }, nil
 }
 
-// patient are callers that place as many calls as an edge takes, and no more. obey only makes
-// their messages like those of the crowd that they are compared with.
-func patient(long time.Duration, obey string) site.Crowd {
-	return site.Crowd{Rate: 50_000, Window: 16, For: long, Settle: long / 3, Obey: obey}
+// patient are callers with the messages of a crowd that place as many calls as an edge takes, and no more.
+func patient(like site.Crowd) site.Crowd {
+	like.Rate, like.Window = 50_000, 16
+	return like
 }
 
 // face lets a crowd call one edge, and says how many calls a second the reference answered meanwhile.
 func face(ctx context.Context, edge, reference *site.Running, crowd site.Crowd) (t site.Turnout, capacity float64, err error) {
 	var beside errgroup.Group
 	beside.Go(func() error {
-		full, err := reference.Face(ctx, patient(crowd.For, crowd.Obey))
+		full, err := reference.Face(ctx, patient(crowd))
 		if capacity = full.Goodput(); err == nil && (capacity == 0 || full.Lost+full.Refused > 0) {
 			return fmt.Errorf("the capacity is not known: the reference answered %d calls, refused %d and lost %d", full.Answered, full.Refused, full.Lost)
 		}
@@ -102,6 +110,9 @@ func (o *overload) judge(crowd site.Crowd, t site.Turnout, capacity float64) (sh
 		crowd.Rate/capacity, who+":", t.Goodput(), 100*got, t.Kept, t.Refused, t.Frames(), t.Lost, t.Repeated, t.Ringing.P99, spread(t.RetryAfters))
 	if got < want {
 		short = fmt.Errorf("callers that %s: %.2f of the capacity, want %.2f", who, got, want)
+	}
+	if t.Lost > t.Wanted/100 {
+		short = errors.Join(short, fmt.Errorf("callers that %s: %d of %d calls were neither answered nor refused, want 1 %% at most", who, t.Lost, t.Wanted))
 	}
 	if t.Frames() > 3.001 {
 		short = errors.Join(short, fmt.Errorf("a refusal costs %.2f datagrams, want 3 at most", t.Frames()))

@@ -23,6 +23,8 @@ type Crowd struct {
 	// Window makes them keep a call back while so many others have heard nothing yet. The system
 	// then always has work and never too much, so it answers as many calls as it can. 0: no bound.
 	Window int
+	// TCP makes them call over one connection, and repeat nothing.
+	TCP bool
 }
 
 // Turnout is what became of a Crowd's calls, of those that count.
@@ -50,8 +52,7 @@ func (t Turnout) Frames() float64 {
 type crowd struct {
 	Crowd
 	site  *Site
-	conn  *net.UDPConn
-	to    *net.UDPAddr
+	conn  net.Conn
 	at    string
 	id    string
 	calls []called
@@ -90,14 +91,12 @@ type due struct {
 
 // Face lets a crowd loose on a system.
 func (r *Running) Face(ctx context.Context, w Crowd) (Turnout, error) {
-	conn, err := net.ListenUDP("udp4", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	conn, err := dialTrunk(r.site.Proxy, w.TCP)
 	if err != nil {
 		return Turnout{}, err
 	}
 	defer conn.Close()
-	_ = conn.SetReadBuffer(8 << 20)
-	c := &crowd{Crowd: w, site: r.site, conn: conn, to: &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: r.site.Proxy},
-		at: conn.LocalAddr().String(), id: strconv.FormatUint(rand.Uint64(), 36)}
+	c := &crowd{Crowd: w, site: r.site, conn: conn, at: conn.LocalAddr().String(), id: strconv.FormatUint(rand.Uint64(), 36)}
 	for i, after := range []time.Duration{500 * time.Millisecond, time.Second, 2 * time.Second} {
 		c.again[i].after = after
 	}
@@ -187,6 +186,9 @@ func (c *crowd) keeps(now time.Time) bool {
 }
 
 func (c *crowd) later(now time.Time, step int, d due) {
+	if c.TCP {
+		return
+	}
 	l := &c.again[step]
 	d.at = now.Add(l.after)
 	l.due = append(l.due, d)
@@ -218,15 +220,18 @@ func (c *crowd) repeat(now time.Time) {
 }
 
 func (c *crowd) head(method, uri string, call, cseq int, branch string) string {
-	oc := ""
+	oc, transport := "", "UDP"
+	if c.TCP {
+		transport = "TCP"
+	}
 	if c.Obey != "" {
 		oc = ";oc;oc-algo=\"" + c.Obey + "\""
 	}
-	return fmt.Sprintf("%s %s SIP/2.0\r\nVia: SIP/2.0/UDP %s;branch=z9hG4bK%s%s%d%s\r\nMax-Forwards: 70\r\nFrom: <sip:%s@%s>;tag=c%d\r\n"+
-		"Call-ID: %s-%d@crowd\r\nCSeq: %d %s\r\nContact: <sip:crowd@%s>\r\n", method, uri, c.at, c.id, branch, call, oc, caller(call), c.at, call, c.id, call, cseq, method, c.at)
+	return fmt.Sprintf("%s %s SIP/2.0\r\nVia: SIP/2.0/%s %s;branch=z9hG4bK%s%s%d%s\r\nMax-Forwards: 70\r\nFrom: <sip:%s@%s>;tag=c%d\r\n"+
+		"Call-ID: %s-%d@crowd\r\nCSeq: %d %s\r\nContact: <sip:crowd@%s>\r\n", method, uri, transport, c.at, c.id, branch, call, oc, caller(call), c.at, call, c.id, call, cseq, method, c.at)
 }
 
-func (c *crowd) write(m []byte) { _, _ = c.conn.WriteToUDP(m, c.to) }
+func (c *crowd) write(m []byte) { _, _ = c.conn.Write(m) }
 
 // take reads one response.
 func (c *crowd) take(m []byte) {

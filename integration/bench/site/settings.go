@@ -19,6 +19,13 @@ func (set Settings) write(s *Site, dir string) error {
 	if transport == "" {
 		transport = "udp"
 	}
+	inside, buffer := addr(s.Proxy), ""
+	if set.Apart {
+		inside = fmt.Sprintf("127.0.0.2:%d", s.Proxy)
+	}
+	if set.Buffer != "" {
+		buffer = ", receive_buffer: " + set.Buffer
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, `edge:
   id: bench
@@ -26,9 +33,13 @@ func (set Settings) write(s *Site, dir string) error {
   token_keys: [ "${SIPEDGE_BENCH_KEY}" ]
 sip:
   listen:
-    - { name: inside, transport: udp, address: "%s" }
-`, filepath.Join(dir, "data"), addr(s.Proxy))
+    - { name: inside, transport: udp, address: "%s"%s }
+`, filepath.Join(dir, "data"), inside, buffer)
 	switch transport {
+	case "udp":
+		if set.Apart {
+			fmt.Fprintf(&b, "    - { name: outside, transport: udp, address: %q%s }\n", addr(s.Proxy), buffer)
+		}
 	case "tcp":
 		fmt.Fprintf(&b, "    - { name: outside, transport: tcp, address: %q }\n", addr(s.Proxy))
 	case "tls":
@@ -42,8 +53,8 @@ sip:
 numbers: { snapshot_every: 1s }
 cutover: { init: auto }
 routes:
-  - { id: legacy, authority: legacy, gateways: [ { id: legacy-1, uri: "sip:%s" } ], probe: { method: none } }
-  - { id: speakops, authority: speakops, gateways: [ { id: speakops-1, uri: "sip:%s" } ], probe: { method: none } }
+  - { id: legacy, authority: legacy, listener: inside, gateways: [ { id: legacy-1, uri: "sip:%s" } ], probe: { method: none } }
+  - { id: speakops, authority: speakops, listener: inside, gateways: [ { id: speakops-1, uri: "sip:%s" } ], probe: { method: none } }
 `, addr(s.Redis), prefix, addr(s.Legacy), addr(s.SpeakOps))
 	if set.Gateways > 0 {
 		b.WriteString("  - { id: others, authority: legacy, probe: { method: none }, gateways: [")

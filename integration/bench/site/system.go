@@ -64,10 +64,12 @@ func kamailio(name, note string, defines ...string) System {
 // Settings are what a measurement may change about the edge.
 type Settings struct {
 	Transport  string        // of the trunk: "udp" (or ""), "tcp", "tls"
+	Apart      bool          // a UDP trunk has another listener than the gateways
+	Buffer     string        // receive_buffer of UDP listeners, "" for the default
 	Trunks     int           // further trunks, each with two source ranges of its own
 	Gateways   int           // further gateways, on a route nobody takes
 	Extra      string        // YAML of further top-level sections
-	QueueDelay time.Duration // target_queue_delay of overload control; 0: so long that it never interferes
+	QueueDelay time.Duration // target_queue_delay of overload control; 0: 200 ms
 	Operator   string        // token that the admin listener lets in, "" for none
 	Env        []string
 }
