@@ -31,6 +31,7 @@ type bottleneck struct {
 func TestAFloodIsSeenInAnyQueue(t *testing.T) {
 	for name, b := range map[string]bottleneck{
 		"UDP listener": {network: "udp", target: "50ms"},
+		"one socket":   {network: "udp", target: "50ms", listener: ", sockets: 16"},
 		"connection":   {network: "tcp", target: "50ms"},
 		"small buffer": {network: "udp", target: "10s", listener: ", receive_buffer: 64KiB"},
 		"responses":    {network: "udp", target: "50ms", responses: true},
@@ -38,6 +39,7 @@ func TestAFloodIsSeenInAnyQueue(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			outside, other := b.startEdge(t)
 			flood, calm := callUntilTheEnd(t, b.network, outside, 20), callUntilTheEnd(t, "udp", other, 1)
+			callUntilTheEnd(t, b.network, outside, 1) // another socket or connection of the flooded listener
 			lab.Until(t, 20*time.Second, "refusals of the flood", func() bool { return flood.refused.Load() > 1000 })
 			if got := calm.refused.Load(); (got > 0) != b.responses || calm.carried.Load() == 0 {
 				t.Errorf("of the other trunk's calls %d were refused and %d carried", got, calm.carried.Load())
@@ -127,7 +129,7 @@ func callUntilTheEnd(t *testing.T, network, to string, calls int) *floodTally {
 				<-tick
 			}
 			_, _ = fmt.Fprintf(conn, "INVITE sip:+12025550143@%[1]s SIP/2.0\r\nVia: SIP/2.0/%[2]s %[3]s;branch=z9hG4bK%[4]d\r\nMax-Forwards: 70\r\n"+
-				"From: <sip:+14155550123@%[3]s>;tag=1\r\nTo: <sip:+12025550143@%[1]s>\r\nCall-ID: %[4]d@%[1]s\r\nCSeq: 1 INVITE\r\nContent-Length: 0\r\n\r\n",
+				"From: <sip:+14155550123@%[3]s>;tag=1\r\nTo: <sip:+12025550143@%[1]s>\r\nCall-ID: %[4]d@%[3]s\r\nCSeq: 1 INVITE\r\nContent-Length: 0\r\n\r\n",
 				to, strings.ToUpper(network), conn.LocalAddr(), n)
 		}
 	}()
