@@ -19,6 +19,7 @@ type compare struct {
 	Rounds  int           `default:"1" help:"Turns of each system."`
 	Hold    time.Duration `default:"50ms" help:"Between ACK and BYE."`
 	Probes  float64       `default:"100" help:"Latency probes per second beside the load."`
+	Beyond  bool          `help:"Go on to the higher rates when calls fail, to see what is left of the goodput."`
 	Save    string        `help:"Folder for compare.json, compare.md and compare.svg."`
 	Settle  time.Duration `default:"3s" help:"Pause before each rung."`
 }
@@ -84,8 +85,8 @@ func (c *compare) visit(ctx context.Context, b *bench, sys site.System, round in
 		}
 		note("%s", line(rung))
 		rungs = append(rungs, rung)
-		if rung.Failed > rung.Calls/20 {
-			break // higher rates would say nothing
+		if rung.Failed > rung.Calls/20 && !c.Beyond {
+			break
 		}
 	}
 	return rungs, nil
@@ -96,6 +97,6 @@ func line(r site.Rung) string {
 	if r.Noisy() {
 		mark = fmt.Sprintf(" (others used %.0f %% of the machine)", 100*r.Foreign)
 	}
-	return fmt.Sprintf("%-15s %5d/s  failed %d  misrouted %d  retransmitted %d  %.1f us/call  x_gen %.2f  %.0f MB  180 after p50 %.2f p99 %.2f ms%s",
-		r.System, r.Rate, r.Failed, r.Misrouted, r.Retransmissions, r.CPU(), r.XGen(), float64(r.Memory)/1e6, r.Ringing.P50, r.Ringing.P99, mark)
+	return fmt.Sprintf("%-15s %5d/s  failed %d  misrouted %d  retransmitted %d  %.1f us/call  x_gen %.2f  %.0f MB  180 after p50 %.2f p99 %.2f ms  goodput %.0f/s%s",
+		r.System, r.Rate, r.Failed, r.Misrouted, r.Retransmissions, r.CPU(), r.XGen(), float64(r.Memory)/1e6, r.Ringing.P50, r.Ringing.P99, r.Goodput, mark)
 }

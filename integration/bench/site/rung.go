@@ -18,6 +18,8 @@ type Rung struct {
 	Retransmissions int64 `json:"retransmissions"` // of callers and gateways
 	Drops           int64 `json:"datagrams_dropped"`
 
+	Goodput float64 `json:"goodput"` // calls completed per second while the load lasted
+
 	UserUS      float64 `json:"user_us"`      // of the system, per call
 	SystemUS    float64 `json:"system_us"`    //
 	GeneratorUS float64 `json:"generator_us"` // of callers and gateways, per call
@@ -119,7 +121,8 @@ func (r *Running) Drive(ctx context.Context, l Load) (Rung, error) {
 	if err != nil {
 		return Rung{}, err
 	}
-	longest := time.Duration(l.Calls)*time.Second/time.Duration(l.Rate) + l.Hold + 20*time.Second
+	long := time.Duration(l.Calls) * time.Second / time.Duration(l.Rate)
+	longest := long + l.Hold + 20*time.Second
 	select {
 	case <-callers.done:
 	case <-time.After(longest):
@@ -142,6 +145,7 @@ func (r *Running) Drive(ctx context.Context, l Load) (Rung, error) {
 	out := Rung{
 		System: r.Name, Rate: l.Rate, Calls: c["SuccessfulCall(C)"], Failed: int64(l.Calls) - c["SuccessfulCall(C)"], Misrouted: c["misrouted(C)"], Memory: memory,
 		Retransmissions: c["Retransmissions(C)"] + settled.again - before.again, Drops: after.machine.drops - before.machine.drops,
+		Goodput: goodput(stats, long),
 	}
 	calls := l.Calls
 	if p != nil {

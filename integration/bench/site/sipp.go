@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -64,6 +65,34 @@ func (s *Site) callers(dir string, l Load, to string) (*Process, string, error) 
 
 // counted is the last line of a SIPp statistics file by column.
 func counted(name string) map[string]int64 {
+	lines := statistics(name)
+	if len(lines) == 0 {
+		return nil
+	}
+	last := map[string]int64{}
+	for column, text := range lines[len(lines)-1] {
+		last[column], _ = strconv.ParseInt(text, 10, 64)
+	}
+	return last
+}
+
+// goodput is the calls completed per second while the load lasted. Those that a system works off
+// afterwards do not count.
+func goodput(name string, load time.Duration) (perSecond float64) {
+	number := func(text string) float64 { // of a time: the seconds behind date and clock
+		n, _ := strconv.ParseFloat(text[strings.LastIndexByte(text, '\t')+1:], 64)
+		return n
+	}
+	for _, line := range statistics(name) {
+		if past := number(line["CurrentTime"]) - number(line["StartTime"]); past > 0 && past <= load.Seconds() {
+			perSecond = number(line["SuccessfulCall(C)"]) / past
+		}
+	}
+	return perSecond
+}
+
+// statistics reads the lines that SIPp writes each second, by column.
+func statistics(name string) (lines []map[string]string) {
 	f, err := os.Open(name)
 	if err != nil {
 		return nil
@@ -71,15 +100,14 @@ func counted(name string) map[string]int64 {
 	defer f.Close()
 	r := csv.NewReader(f)
 	r.Comma, r.FieldsPerRecord, r.LazyQuotes = ';', -1, true
+	columns, _ := r.Read()
 	rows, _ := r.ReadAll()
-	if len(rows) < 2 {
-		return nil
-	}
-	last := map[string]int64{}
-	for i, column := range rows[0] {
-		if i < len(rows[len(rows)-1]) {
-			last[column], _ = strconv.ParseInt(rows[len(rows)-1][i], 10, 64)
+	for _, row := range rows {
+		line := map[string]string{}
+		for i := range min(len(columns), len(row)) {
+			line[columns[i]] = row[i]
 		}
+		lines = append(lines, line)
 	}
-	return last
+	return lines
 }
