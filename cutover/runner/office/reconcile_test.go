@@ -91,7 +91,8 @@ func TestACrashAfterTheCommitChangesNoOutcome(t *testing.T) {
 			h.reaches(order.Flipped)
 			do(h, "rollback")
 			h.reaches(order.RolledBack)
-			said[name] = h.journaled()
+			// The watcher writes on its own timer, if that rings between the flip and the rollback.
+			said[name] = slices.DeleteFunc(h.journaled(), func(entry string) bool { return entry == "watched by watch" })
 		})
 	}
 	if lives, dies := said["it lives"], said["it dies"]; !slices.Equal(lives, dies) || len(lives) == 0 {
