@@ -76,7 +76,8 @@ func (q *queues) gatewayResponded(f transport.Flow) {
 	}
 }
 
-// limiting is the controller that limits new calls of a flow.
+// limiting is the controller that limits new calls of a flow: its own or that of the gateways' responses,
+// whichever refuses more, or else allows the lower rate.
 func (q *queues) limiting(f transport.Flow) *ratelimit.Overload {
 	own, other := q.of(f), q.responses.Load()
 	if own == other || other.Rate() == 0 || !other.Active(time.Now()) {

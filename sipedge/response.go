@@ -42,7 +42,7 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 		}
 		l := &tx.legs[c.leg]
 		s.ladder.belongs(tx.id, l.actor())
-		if !l.heard && !tx.reinvite.on {
+		if !l.heard && !tx.reinvite.on { // a re-INVITE may be answered by a trunk
 			s.edge.queues.gatewayResponded(f)
 		}
 		l.tcpFirst = false // it got through

@@ -27,7 +27,7 @@ type LimitList struct {
 	Limits     []Limit `json:"limits" nullable:"false"`
 	InFlight   int     `json:"in_flight" doc:"INVITEs without a final answer."`
 	MaxFlight  int     `json:"max_inflight" doc:"So many are let in at once."`
-	Shed       float64 `json:"shed" doc:"Part of new calls that is refused now for the time messages wait, 0 to 1."`
+	Shed       float64 `json:"shed" doc:"Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1."`
 	Dialogs    int     `json:"dialogs"`
 	MaxDialogs int     `json:"max_dialogs"`
 }

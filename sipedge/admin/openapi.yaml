@@ -1687,7 +1687,7 @@ components:
           format: int64
           type: integer
         shed:
-          description: Part of new calls that is refused now for the time messages wait, 0 to 1.
+          description: Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1.
           format: double
           type: number
       required:
