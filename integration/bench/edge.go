@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"sync"
 	"time"
 
 	"github.com/speakops/sipedge/integration/bench/site"
@@ -16,7 +14,7 @@ type transports struct {
 	By      []string      `default:"udp,tcp,tls" enum:"udp,tcp,tls" help:"Which transports, the first being the measure: ${enum}."`
 	Rate    int           `default:"1000" help:"Calls per second."`
 	For     time.Duration `default:"10s" help:"Length of each."`
-	Rounds  int           `default:"3" help:"Turns of each; the median of the rounds counts."`
+	Rounds  int           `default:"3" help:"Rounds of each; the median counts."`
 }
 
 // Run prints what a call costs behind each transport, over UDP's cost: of the
@@ -36,53 +34,49 @@ func (t *transports) Run(ctx context.Context, b *bench) error {
 	return nil
 }
 
-// measure compares the transports of one system within each round, since the machine's speed drifts.
+// measure sets each transport of one system beside the first.
 func (t *transports) measure(ctx context.Context, b *bench, name string, system func(transport string) site.System) error {
-	ratios, failed := map[string][]float64{}, map[string]int64{}
-	for range max(1, t.Rounds) {
-		first := 0.0
-		for _, transport := range t.By {
-			rung, err := b.one(ctx, system(transport),
-				site.Load{Rate: t.Rate, Calls: int(t.For.Seconds() * float64(t.Rate)), Hold: 50 * time.Millisecond, Transport: transport})
-			if err != nil {
-				return err
-			}
-			if first == 0 {
-				first = rung.CPU()
-			}
-			ratios[transport] = append(ratios[transport], rung.CPU()/first)
-			failed[transport] += rung.Failed
-		}
+	by := func(transport string) contender {
+		c := contender{System: system(transport), load: steady(t.Rate, t.For)}
+		c.load.Transport = transport
+		return c
 	}
-	for _, transport := range t.By {
-		r := slices.Sorted(slices.Values(ratios[transport]))
-		fmt.Printf("%-5s %-4s %6d calls/s  failed %d  %.2f of %s (%.2f to %.2f)\n", name, transport, t.Rate, failed[transport], r[len(r)/2], t.By[0], r[0], r[len(r)-1])
+	// A single transport stands beside itself.
+	for _, transport := range t.By[min(1, max(len(t.By)-1, 0)):] {
+		cost, err := b.sideBySide(ctx, t.Rounds, by(t.By[0]), by(transport))
+		if err != nil {
+			return err
+		}
+		fmt.Printf("%-5s %-4s %6d calls/s  failed %d  %v of %s\n", name, transport, t.Rate, cost.failed, cost, t.By[0])
 	}
 	return nil
 }
 
-// one starts an edge, warms it up and drives one load, and meanwhile does what is
-// to be done beside it.
-func (b *bench) one(ctx context.Context, sys site.System, l site.Load, beside ...func()) (site.Rung, error) {
+// one starts an edge and drives one load.
+func (b *bench) one(ctx context.Context, sys site.System, l site.Load) (site.Rung, error) {
 	note("%s: %s", sys.Name, sys.Note)
-	r, err := b.Start(ctx, sys)
+	r, err := startWarm(ctx, b.Site, sys, l)
 	if err != nil {
 		return site.Rung{}, err
 	}
 	defer r.Stop()
-	warm := l
-	warm.Rate, warm.Calls, warm.Probes = min(l.Rate, 500), min(l.Rate, 1000), 0
-	if _, err := r.Drive(ctx, warm); err != nil {
-		return site.Rung{}, err
-	}
-	var others sync.WaitGroup
-	defer others.Wait()
-	for _, f := range beside {
-		others.Go(f)
-	}
 	rung, err := r.Drive(ctx, l)
 	note("%s", line(rung))
 	return rung, err
+}
+
+// startWarm starts a system and gives it a few calls like those of a load.
+func startWarm(ctx context.Context, at *site.Site, sys site.System, like site.Load) (*site.Running, error) {
+	r, err := at.Start(ctx, sys)
+	if err != nil {
+		return nil, err
+	}
+	like.Rate, like.Calls, like.Probes = min(like.Rate, 500), min(like.Rate, 1000), 0
+	if _, err := r.Drive(ctx, like); err != nil {
+		r.Stop()
+		return nil, err
+	}
+	return r, nil
 }
 
 type memory struct {

@@ -30,6 +30,7 @@ kamailio-redis-modules (Debian packages).`
 
 type command struct {
 	Compare    compare    `cmd:"" default:"withargs" help:"A ladder of rates for each system in turn."`
+	Versus     versus     `cmd:"" help:"What a change has brought: this edge and another build under load at the same time."`
 	Transports transports `cmd:"" help:"The edge behind UDP, TCP and TLS trunks."`
 	Scale      scale      `cmd:"" help:"The edge with 1,000 to 10 million numbers, and with 10 to 10,000 trunks, gateways and source ranges."`
 	Memory     memory     `cmd:"" help:"Memory of the edge after a minute at a rate, and again after another."`

@@ -57,7 +57,7 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 	var short error
 	for _, obey := range []string{"", "loss", "rate"} {
 		var t site.Turnout
-		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Obey: obey, TCP: o.Trunk == "tcp"}
+		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Follows: &site.Pace{Times: o.Times}, Obey: obey, TCP: o.Trunk == "tcp"}
 		if t, capacity, err = face(ctx, flooded, reference, crowd); err != nil {
 			return err
 		}
@@ -82,6 +82,7 @@ func (o *overload) start(ctx context.Context, at *site.Site, edge site.System) (
 // patient are callers with the messages of a crowd that place as many calls as an edge takes, and no more.
 func patient(like site.Crowd) site.Crowd {
 	like.Rate, like.Window = 50_000, 16
+	like.Leads, like.Follows = like.Follows, nil
 	return like
 }
 
@@ -107,7 +108,7 @@ func (o *overload) judge(crowd site.Crowd, t site.Turnout, capacity float64) (sh
 		want, who = o.Ignore, "ignore it"
 	}
 	fmt.Printf("%.1f times the capacity, callers that %-12s %.0f answered a second: %.0f %% of it; %d kept back, %d refused at %.2f datagrams each, %d lost, %d repeated, 180 p99 %.0f ms, Retry-After %s\n",
-		crowd.Rate/capacity, who+":", t.Goodput(), 100*got, t.Kept, t.Refused, t.Frames(), t.Lost, t.Repeated, t.Ringing.P99, spread(t.RetryAfters))
+		float64(t.Wanted)/t.Seconds/capacity, who+":", t.Goodput(), 100*got, t.Kept, t.Refused, t.Frames(), t.Lost, t.Repeated, t.Ringing.P99, spread(t.RetryAfters))
 	if got < want {
 		short = fmt.Errorf("callers that %s: %.2f of the capacity, want %.2f", who, got, want)
 	}

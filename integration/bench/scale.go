@@ -22,7 +22,7 @@ type scale struct {
 // Run prints the cost of a call as the edge's tables grow, over that of the
 // smallest.
 func (s *scale) Run(ctx context.Context, b *bench) error {
-	load := site.Load{Rate: s.Rate, Calls: int(s.For.Seconds() * float64(s.Rate)), Hold: 50 * time.Millisecond}
+	load := steady(s.Rate, s.For)
 	if err := s.numbers(ctx, b, load); err != nil {
 		return err
 	}

@@ -18,13 +18,13 @@ import (
 )
 
 type telemetry struct {
-	Rate    int           `default:"2000" help:"Calls per second."`
-	For     time.Duration `default:"8s" help:"Length of a turn."`
-	Rounds  int           `default:"3" help:"Turns of each."`
+	Rate    int           `default:"1300" help:"Calls per second of each of the two edges."`
+	For     time.Duration `default:"8s" help:"Length of a round."`
+	Rounds  int           `default:"3" help:"Rounds of each; the median counts."`
 	Bound   float64       `default:"10" help:"Percent that all of it may cost; 0: no bound."`
 	Each    bool          `help:"Also each part by itself."`
 	Only    []string      `help:"Instead of all: these parts (log, metrics, ladders, traces, homer, homer_udp, all, down), each by itself."`
-	Profile string        `type:"path" help:"Folder for a CPU profile of each turn of the last round."`
+	Profile string        `type:"path" help:"Folder for a CPU profile of each part; profiling adds to its cost."`
 }
 
 // part is one thing an edge does for those who look at it.
@@ -70,7 +70,7 @@ func config(all []part, name string) string {
 }
 
 // Run compares an edge that logs, traces, mirrors and keeps everything with one
-// that does none of it, and with one whose backends are down, turn by turn.
+// that does none of it, and with one whose backends are down.
 func (t *telemetry) Run(ctx context.Context, b *bench) error {
 	homer, err := net.Listen("tcp4", "127.0.0.1:0")
 	if err != nil {
@@ -86,7 +86,7 @@ func (t *telemetry) Run(ctx context.Context, b *bench) error {
 	}
 	defer datagrams.Close()
 	all := append(parts(collector.Listener.Addr().String(), homer.Addr().String()), part{name: "homer_udp", on: fmt.Sprintf("hep: { address: %q }", datagrams.LocalAddr()), apart: true})
-	turns := append([]string{"off"}, t.Only...)
+	turns := slices.Clone(t.Only)
 	for _, name := range t.Only {
 		if name != "all" && name != "down" && !slices.ContainsFunc(all, func(p part) bool { return p.name == name }) {
 			return fmt.Errorf("telemetry has no part %q", name)
@@ -100,32 +100,16 @@ func (t *telemetry) Run(ctx context.Context, b *bench) error {
 			turns = append(turns, p.name)
 		}
 	}
-	costs := map[string][]float64{}
-	for round := range t.Rounds {
-		for _, name := range slices.Clone(turns) {
-			cost, err := t.turn(ctx, b, name, config(all, name), round == t.Rounds-1)
-			if err != nil {
-				return err
-			}
-			costs[name] = append(costs[name], cost)
-		}
-		slices.Reverse(turns) // whoever goes first has the cooler machine
-	}
 	more := map[string]float64{}
-	for name, list := range costs {
-		slices.Sort(list)
-		slices.Sort(costs["off"])
-		more[name] = 100 * (list[len(list)/2]/costs["off"][len(list)/2] - 1)
-	}
-	for _, p := range append(all, part{name: "all"}, part{name: "down"}) {
-		if list := costs[p.name]; list != nil {
-			fmt.Printf("%-9s x_gen %.3f, off %.3f: %+.1f %%\n", p.name, list[len(list)/2], costs["off"][len(list)/2], more[p.name])
+	for _, name := range turns {
+		if more[name], err = t.cost(ctx, b, all, name); err != nil {
+			return err
 		}
 	}
 	if t.Bound > 0 && more["all"] > t.Bound {
 		return fmt.Errorf("all telemetry costs %.1f %% CPU a call, more than %.0f", more["all"], t.Bound)
 	}
-	if costs["all"] != nil && more["down"] > more["all"]+noise {
+	if slices.Contains(turns, "all") && more["down"] > more["all"]+noise {
 		return fmt.Errorf("with its backends down telemetry costs %.1f %% CPU a call, %.1f when they are there", more["down"], more["all"])
 	}
 	return nil
@@ -149,20 +133,26 @@ func swallow(l net.Listener) {
 	}
 }
 
-// turn is one edge under load: its CPU over the generators'.
-func (t *telemetry) turn(ctx context.Context, b *bench, name, extra string, profiled bool) (float64, error) {
-	set := site.Settings{Extra: extra}
-	var beside []func()
-	if t.Profile != "" && profiled {
+// cost prints and returns how many percent more CPU a call takes with the named telemetry than with none.
+func (t *telemetry) cost(ctx context.Context, b *bench, all []part, name string) (float64, error) {
+	load, set := steady(t.Rate, t.For), site.Settings{Extra: config(all, name)}
+	off := contender{System: site.Edge("edge-off", "no telemetry", b.edge, site.Settings{Extra: config(all, "off")}), load: load}
+	on := contender{load: load}
+	if t.Profile != "" {
 		set.Operator = admin.NewToken()
-		beside = append(beside, func() { t.profile(ctx, b, name, set.Operator) })
+		on.meanwhile = func() { t.profile(ctx, b, name, set.Operator) }
 	}
-	rung, err := b.one(ctx, site.Edge("edge-"+name, "telemetry "+name, b.edge, set),
-		site.Load{Rate: t.Rate, Calls: int(t.For.Seconds() * float64(t.Rate)), Hold: 50 * time.Millisecond}, beside...)
-	if err == nil && (rung.Failed > rung.Calls/100 || name == "down" && rung.Failed > 0) {
-		err = fmt.Errorf("telemetry %s: %d of %d calls failed", name, rung.Failed, rung.Calls)
+	on.System = site.Edge("edge-"+name, "telemetry "+name, b.edge, set)
+	cost, err := b.sideBySide(ctx, t.Rounds, off, on)
+	if err != nil {
+		return 0, err
 	}
-	return rung.XGen(), err
+	if cost.failed > int64(load.Calls)/100 || name == "down" && cost.failed > 0 {
+		return 0, fmt.Errorf("telemetry %s: %d of %d calls failed", name, cost.failed, cost.calls)
+	}
+	more := 100 * (cost.median() - 1)
+	fmt.Printf("%-9s %v of none: %+.1f %%\n", name, cost, more)
+	return more, nil
 }
 
 // profile takes a CPU profile of the edge's turn by way of its admin listener.

@@ -25,6 +25,8 @@ type Crowd struct {
 	Window int
 	// TCP makes them call over one connection, and repeat nothing.
 	TCP bool
+	// Leads counts their answered calls for another crowd, whose rate Follows it. Both may be nil.
+	Leads, Follows *Pace
 }
 
 // Turnout is what became of a Crowd's calls, of those that count.
@@ -115,13 +117,15 @@ func (r *Running) Face(ctx context.Context, w Crowd) (Turnout, error) {
 func (c *crowd) run(ctx context.Context) {
 	began := time.Now()
 	in := make([]byte, 1<<16)
-	wanted := 0
+	owed, last := 0.0, began // calls that are due
 	for end := began.Add(c.For + 4*time.Second); ctx.Err() == nil && time.Now().Before(end); {
 		now := time.Now()
 		if past := now.Sub(began); past < c.For {
-			for ; wanted < int(past.Seconds()*c.Rate); wanted++ {
+			c.Rate = c.Follows.rate(now, c.Rate)
+			for owed += now.Sub(last).Seconds() * c.Rate; owed >= 1; owed-- {
 				c.want(now, past >= c.Settle)
 			}
+			last = now
 		}
 		c.repeat(now)
 		_ = c.conn.SetReadDeadline(now.Add(500 * time.Microsecond))
@@ -273,6 +277,7 @@ func (c *crowd) take(m []byte) {
 	if call.counts {
 		c.out.Answered++
 	}
+	c.Leads.count()
 	c.hangUp(i, m)
 }
 

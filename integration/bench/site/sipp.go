@@ -17,23 +17,27 @@ type gateway struct {
 	stats string
 }
 
-// common are SIPp's arguments of caller and gateway alike. SIPp looks for its
-// control and media ports from aside on.
-func (s *Site) common(stats string, port, aside int) []string {
-	return []string{"-i", "127.0.0.1", "-p", strconv.Itoa(port), "-ci", "127.0.0.1", "-cp", strconv.Itoa(aside), "-mp", strconv.Itoa(aside + 100),
+// common are SIPp's arguments of caller and gateway alike. Its control and media ports
+// lie in the block of its port.
+func (s *Site) common(stats string, port int) []string {
+	return []string{"-i", "127.0.0.1", "-p", strconv.Itoa(port), "-ci", "127.0.0.1", "-cp", strconv.Itoa(port + 1), "-mp", strconv.Itoa(port + 2),
 		"-nostdin", "-default_behaviors", "all,-bye", "-buff_size", "8388608", "-trace_stat", "-stf", stats, "-fd", "1", "-trace_err"}
 }
 
 func (s *Site) gateway(ctx context.Context, dir, name string, port int) (*gateway, error) {
 	g := &gateway{stats: filepath.Join(dir, name+".csv")}
-	aside := 34_000 + port%1000*4
 	argv := append([]string{"sipp", "-sf", filepath.Join(s.Dir, "uas.xml"), "-key", "gateway", name, "-error_file", filepath.Join(dir, name+".err")},
-		s.common(g.stats, port, aside)...)
+		s.common(g.stats, port)...)
 	var err error
 	if g.Process, err = Start(name, dir, nil, argv...); err != nil {
 		return nil, err
 	}
-	return g, until(ctx, 5*time.Second, "the "+name+" gateway", func() bool { return bound(port) })
+	if err := until(ctx, 5*time.Second, "the "+name+" gateway", func() bool { return bound(port) }); err != nil {
+		g.Stop()
+		said, _ := os.ReadFile(g.Log)
+		return nil, fmt.Errorf("%w; SIPp said: %.500s", err, said)
+	}
+	return g, nil
 }
 
 // Load is one run of callers against a system.
@@ -59,7 +63,7 @@ func (s *Site) callers(dir string, l Load, to string) (*Process, string, error) 
 		"-r", strconv.Itoa(l.Rate), "-m", strconv.Itoa(l.Calls), "-l", strconv.Itoa(open), "-d", strconv.Itoa(int(l.Hold.Milliseconds())),
 		"-timer_resol", "2", "-recv_timeout", "8000", "-timeout", strconv.Itoa(int(longest.Seconds())) + "s",
 		"-error_file", stats + ".err"}
-	p, err := Start(filepath.Base(stats), dir, nil, append(argv, s.common(stats, s.caller, 39_000+s.caller%500*2)...)...)
+	p, err := Start(filepath.Base(stats), dir, nil, append(argv, s.common(stats, s.caller)...)...)
 	return p, stats, err
 }
 

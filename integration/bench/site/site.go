@@ -11,7 +11,6 @@ import (
 	"context"
 	"embed"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -77,7 +76,8 @@ func Open(ctx context.Context, dir string, numbers, called int) (s *Site, err er
 
 // Twin opens a second site like s, for a system that is measured at the same time.
 func (s *Site) Twin(ctx context.Context) (*Site, error) {
-	return Open(ctx, s.Dir+"-twin", len(s.Numbers), s.called)
+	s.runs++ // each has a new folder: what an edge has kept belongs to one Redis
+	return Open(ctx, fmt.Sprintf("%s-twin-%d", s.Dir, s.runs), len(s.Numbers), s.called)
 }
 
 // Close stops the Redis.
@@ -125,27 +125,6 @@ func (s *Site) newFleet(ctx context.Context) error {
 }
 
 func addr(port int) string { return "127.0.0.1:" + strconv.Itoa(port) }
-
-// freePort is a port nobody has, for UDP and TCP, below those the system gives
-// to outgoing connections, which would take it meanwhile.
-func freePort() (int, error) {
-	for range 200 {
-		port := 20_000 + int(time.Now().UnixNano()/1000)%11_000
-		t, err := net.Listen("tcp4", addr(port))
-		if err != nil {
-			time.Sleep(37 * time.Microsecond)
-			continue
-		}
-		u, err := net.ListenPacket("udp4", addr(port))
-		_ = t.Close()
-		if err != nil {
-			continue
-		}
-		_ = u.Close()
-		return port, nil
-	}
-	return 0, fmt.Errorf("no free port between 20000 and 31000 of 127.0.0.1")
-}
 
 // until asks ok every few milliseconds, at most for d.
 func until(ctx context.Context, d time.Duration, what string, ok func() bool) error {
