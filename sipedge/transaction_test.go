@@ -14,8 +14,8 @@ func TestCompletedTransactionsAreBounded(t *testing.T) {
 	for i := range uint64(maxCompleted + 1000) {
 		ts.remember(key(i), completedTx{id: i}, 0)
 	}
-	if ts.keys != maxCompleted || ts.len() != maxCompleted || len(ts.chunks) > maxCompleted/chunk+1 {
-		t.Fatalf("%d tombs, %d burials in %d chunks", ts.keys, ts.len(), len(ts.chunks))
+	if ts.len() != maxCompleted || len(ts.chunks) > maxCompleted/chunk+1 {
+		t.Fatalf("%d entries in %d chunks", ts.len(), len(ts.chunks))
 	}
 	if _, old := ts.find(key(999), 999); old {
 		t.Error("the oldest is still there")

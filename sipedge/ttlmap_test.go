@@ -48,9 +48,6 @@ func TestTTLMap(t *testing.T) {
 					}
 				}
 			}
-			if f.keys != len(naive) {
-				t.Fatalf("%d keys, want %d", f.keys, len(naive))
-			}
 			for key := range uint64(61) {
 				value, until, ok := f.get(key)
 				if want, there := naive[key]; ok != there || (held{value, until}) != want {
@@ -59,8 +56,8 @@ func TestTTLMap(t *testing.T) {
 			}
 		}
 		f.settle(now + lifetime)
-		if f.keys != 0 || f.len() != 0 || f.next() != call.Never || len(f.index) > 64 || len(f.chunks) > 1 {
-			t.Fatalf("%d keys, %d entries, an index of %d and %d chunks are left", f.keys, f.len(), len(f.index), len(f.chunks))
+		if f.len() != 0 || f.next() != call.Never || len(f.index) > 64 || len(f.chunks) > 1 {
+			t.Fatalf("%d entries, an index of %d and %d chunks are left", f.len(), len(f.index), len(f.chunks))
 		}
 	})
 }
@@ -71,10 +68,42 @@ func TestSweepIsShort(t *testing.T) {
 		f.put(i, 0, 1)
 	}
 	f.sweep(1)
-	if f.keys < 900 {
-		t.Errorf("one step swept %d", 1000-f.keys)
+	if f.len() < 900 {
+		t.Errorf("one step swept %d", 1000-f.len())
 	}
 	if f.next() > 1 {
 		t.Error("the rest would be left lying")
+	}
+}
+
+// A flood fills a map to its bound and ends. The shard is locked during each step, so none may
+// go through all entries; and every key within the bound is found at any time.
+func TestNoStepOfATTLMapIsLong(t *testing.T) {
+	const bound = 50_000
+	hashed := 0
+	f := newTTLMap[uint64, uint64](bound, func(key uint64) uint64 { hashed++; return key * 0x9e3779b97f4a7c15 >> 20 })
+	short := func(step func()) {
+		hashed = 0
+		if step(); hashed > 2000 {
+			t.Fatalf("one step hashed %d keys of %d", hashed, f.len())
+		}
+	}
+	for key := range uint64(4 * bound) {
+		short(func() { f.put(key, key, 1) })
+		oldest := key + 1 - uint64(f.len())
+		for _, kept := range []uint64{oldest, (oldest + key) / 2, key} {
+			if value, _, ok := f.get(kept); !ok || value != kept {
+				t.Fatalf("after key %d, key %d has %d, %v", key, kept, value, ok)
+			}
+		}
+		if _, _, ok := f.get(oldest - 1); ok || f.len() != min(int(key)+1, bound) {
+			t.Fatalf("after key %d there are %d entries; the one before them is found: %v", key, f.len(), ok)
+		}
+	}
+	for f.len() > 0 {
+		short(func() { f.sweep(1) })
+	}
+	if len(f.index) > 64 {
+		t.Errorf("an index of %d is left", len(f.index))
 	}
 }
