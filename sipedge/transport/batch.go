@@ -78,9 +78,8 @@ func (o *outbox) add(b *batch, by outlet, message []byte, to netip.AddrPort) boo
 	defer o.mu.Unlock()
 	if len(o.bytes)+len(message) > outboxBytes {
 		o.flushLocked()
-		return false
 	}
-	if len(o.messages) == 0 && (!by.gathers() || !b.join(o)) {
+	if len(o.messages) == 0 && (len(message) > outboxBytes || !by.gathers() || !b.join(o)) {
 		return false
 	}
 	o.outlet, o.bytes, o.messages = by, append(o.bytes, message...), append(o.messages, outgoing{len(message), to})

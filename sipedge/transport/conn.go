@@ -184,7 +184,7 @@ func (l *Layer) framed(c *conn, it frame.Item) {
 	m := l.pool.Get().(*message.Message)
 	defer l.pool.Put(m)
 	c.gauge.report(&l.o, f, c.wire.stamp(), at)
-	l.deliver(f, m, it.Verdict, it.Bytes, at)
+	l.deliver(f, m, it.Verdict, parse(m, it.Verdict, it.Bytes), at)
 }
 
 // why names the end of a stream.

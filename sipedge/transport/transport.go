@@ -53,9 +53,9 @@ type Sink interface {
 	// Refuse takes a message that deserves a stateless refusal (Fault.Code > 0).
 	// A stream may be closed when it returns: what is not sent by then is lost.
 	Refuse(f Flow, m *message.Message, fault *message.Fault)
-	// Standing is asked once per datagram and once per accepted connection; names
-	// are the SIP domains that a TLS client certificate proves (RFC 5922). A connection we opened
-	// is not asked about: it leads to a gateway.
+	// Standing is asked once per accepted connection and once per datagram, for a stranger's at most
+	// twice; names are the SIP domains that a TLS client certificate proves (RFC 5922).
+	// A connection we opened is not asked about: it leads to a gateway.
 	Standing(f Flow, names []string) Standing
 	// Lost says, once per connection, that it ended or could not be made; what
 	// was still queued on it is lost. Sends on f have failed with ErrGone before.

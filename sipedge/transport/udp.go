@@ -8,20 +8,16 @@ import (
 	"net/netip"
 	"sync/atomic"
 	"time"
-
-	"github.com/speakops/sipedge/sipedge/message"
 )
 
 // maxUDP holds any datagram there can be, so that one too large is seen whole
 // and can be answered with 513.
 const maxUDP = 65536
 
-// socket is one UDP socket: one reading goroutine with its own buffers and its
-// own Message, any number of senders.
+// socket is one UDP socket: one reading goroutine with its own buffers, any number of senders.
 type socket struct {
 	l        *Layer
 	listener uint8
-	msg      message.Message
 	kernel   *kernelSocket  // the kernel's sockets on Linux, else nil and
 	pc       net.PacketConn // package net's, or a test's
 
@@ -101,28 +97,31 @@ func (s *socket) read() {
 // readSome reads until an error. It returns nil when the Layer closes.
 func (s *socket) readSome() error {
 	if s.kernel != nil {
-		return s.kernel.read(&s.l.batch, func(b []byte, from netip.AddrPort, stamp int64) {
-			s.l.datagram(s, b, from, stamp)
-		})
+		return s.kernel.read(s.handle)
 	}
-	buf := make([]byte, maxUDP)
-	c, direct := s.pc.(addrPorts)
+	buf, one := make([]byte, maxUDP), make([]datagram, 1)
 	for !s.l.closing.Load() {
-		if direct {
-			n, from, err := c.ReadFromUDPAddrPort(buf)
-			if err != nil {
-				return err
-			}
-			s.l.datagram(s, buf[:n], unmap(from), 0)
-			continue
-		}
-		n, from, err := s.pc.ReadFrom(buf)
+		n, from, err := s.readFrom(buf)
 		if err != nil {
 			return err
 		}
-		s.l.datagram(s, buf[:n], addrPort(from), 0)
+		one[0].raw, one[0].from = buf[:n], from
+		s.handle(one)
 	}
 	return nil
+}
+
+// readFrom reads one datagram by package net.
+func (s *socket) readFrom(buf []byte) (int, netip.AddrPort, error) {
+	if c, ok := s.pc.(addrPorts); ok {
+		n, from, err := c.ReadFromUDPAddrPort(buf)
+		return n, unmap(from), err
+	}
+	n, from, err := s.pc.ReadFrom(buf)
+	if err != nil {
+		return 0, netip.AddrPort{}, err
+	}
+	return n, addrPort(from), nil
 }
 
 // send sends one datagram, with the batch that is under way or else at once.

@@ -22,7 +22,7 @@ func (s *socket) sendAll(bytes []byte, messages []outgoing) {
 			n = 1
 			if err := s.sendNow(bytes[:messages[0].size], messages[0].to); err != nil {
 				s.l.counters.SendErrors.Add(1)
-				s.l.o.Unsent(Flow{Proto: UDP, Listener: s.listener, Peer: messages[0].to}, err)
+				s.l.o.Unsent(s.flow(messages[0].to), err)
 			}
 		}
 		for _, m := range messages[:n] {

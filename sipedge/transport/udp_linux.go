@@ -18,7 +18,7 @@ import (
 
 const (
 	// batchSize is how many datagrams one system call takes at most.
-	batchSize = 16
+	batchSize = 32
 	// nap is how long a reader sleeps at most before it looks whether the Layer
 	// closes; shutdown(2) usually wakes it at once.
 	nap = 250 * time.Millisecond
@@ -44,6 +44,7 @@ type kernelSocket struct {
 	names [batchSize]rawudp.Name
 	bufs  []byte
 	ctls  [batchSize]control
+	got   [batchSize]datagram
 
 	out struct { // of sendMany; an INVITE causes two datagrams
 		msgs  [2 * batchSize]mmsghdr
@@ -143,7 +144,7 @@ func sharePort(rc syscall.RawConn) (err error) {
 }
 
 // read hands datagrams over until an error, net.ErrClosed when it is closed.
-func (k *kernelSocket) read(together *batch, take func(b []byte, from netip.AddrPort, stamp int64)) error {
+func (k *kernelSocket) read(handle func([]datagram)) error {
 	if !k.enter() {
 		return net.ErrClosed
 	}
@@ -162,18 +163,11 @@ func (k *kernelSocket) read(together *batch, take func(b []byte, from netip.Addr
 		default:
 			return errno
 		}
-		if n > 1 {
-			together.begin()
-		}
 		for i := range n {
-			take(k.bufs[i*maxUDP:][:k.msgs[i].len:maxUDP], rawudp.Get(&k.names[i]), k.stamp(i))
-			if k.closed.Load() {
-				break
-			}
+			d := &k.got[i]
+			d.raw, d.from, d.stamp = k.bufs[i*maxUDP:][:k.msgs[i].len:maxUDP], rawudp.Get(&k.names[i]), k.stamp(i)
 		}
-		if n > 1 {
-			together.end()
-		}
+		handle(k.got[:n])
 	}
 	return net.ErrClosed
 }

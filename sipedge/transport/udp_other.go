@@ -20,9 +20,7 @@ func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
 	return nil, nil
 }
 
-func (*kernelSocket) read(*batch, func([]byte, netip.AddrPort, int64)) error {
-	return errors.ErrUnsupported
-}
+func (*kernelSocket) read(func([]datagram)) error       { return errors.ErrUnsupported }
 func (*kernelSocket) send([]byte, netip.AddrPort) error { return errors.ErrUnsupported }
 func (*kernelSocket) sendMany([]byte, []outgoing) int   { return 0 }
 func (*kernelSocket) room() int                         { return 0 }

@@ -63,6 +63,9 @@ func (f *Buffer) Space() []byte {
 	case f.r > 0 && f.w == len(f.buf):
 		f.w = copy(f.buf, f.buf[f.r:f.w])
 		f.r = 0
+		if len(f.buf) < min(retain, f.Max) { // a busy connection: more messages for each read
+			f.grow()
+		}
 	case f.w == len(f.buf):
 		f.grow()
 	}

@@ -106,3 +106,13 @@ func FuzzFrame(f *testing.F) {
 		}
 	})
 }
+
+func TestABusyStreamIsReadInLargerPieces(t *testing.T) {
+	one := message("INFO", "x")
+	for piece, want := range map[int]int{len(one): small, 1 << 20: retain} {
+		f := Buffer{Max: 65535}
+		if found := feed(&f, []byte(strings.Repeat(one, 1000)), piece); len(found) != 1000 || len(f.buf) != want {
+			t.Errorf("pieces of %d bytes: %d messages in a buffer of %d, want 1000 in one of %d", piece, len(found), len(f.buf), want)
+		}
+	}
+}

@@ -279,3 +279,20 @@ func shape(t *testing.T, head string) {
 		t.Fatal("no Via passed")
 	}
 }
+
+// Two names with the same first and last letter would hide one of them from the gate.
+func TestEveryNameIsIdentifiedInAnyCase(t *testing.T) {
+	for k := via; int(k) < len(names); k++ {
+		name := names[k]
+		for _, spelled := range []string{name, strings.ToLower(name), strings.ToUpper(name)} {
+			if got := identify([]byte(spelled)); got != k {
+				t.Errorf("%s is taken for %q", spelled, names[got])
+			}
+		}
+		for _, like := range []string{name + name, name[:1] + "x" + name[2:]} {
+			if got := identify([]byte(like)); got != other && like != name {
+				t.Errorf("%s is taken for %s", like, names[got])
+			}
+		}
+	}
+}

@@ -1,5 +1,10 @@
 package gate
 
+import (
+	"bytes"
+	"strings"
+)
+
 // kind numbers the headers of which the gate knows more than their shape.
 type kind uint8
 
@@ -126,17 +131,12 @@ func number(b []byte, max int) (int, bool) {
 // cut splits a line at its colon. Blanks before the colon are part of neither
 // side (RFC 3261 7.3.1 allows them; the name is compared without).
 func cut(line []byte) (name, value []byte, ok bool) {
-	for i, c := range line {
-		if c != ':' {
-			continue
-		}
-		n := i
-		for n > 0 && (line[n-1] == ' ' || line[n-1] == '\t') {
-			n--
-		}
-		return line[:n], line[i+1:], n > 0
+	colon := bytes.IndexByte(line, ':')
+	n := max(colon, 0)
+	for n > 0 && (line[n-1] == ' ' || line[n-1] == '\t') {
+		n--
 	}
-	return nil, nil, false
+	return line[:n], line[colon+1:], n > 0
 }
 
 // trim takes linear white space off both ends, folds included.
@@ -152,70 +152,34 @@ func trim(b []byte) []byte {
 
 func lws(c byte) bool { return c == ' ' || c == '\t' || c == '\r' || c == '\n' }
 
-// identify knows a name in its long or compact form, without case.
-func identify(name []byte) kind {
-	switch len(name) {
-	case 1:
-		return compact[name[0]|0x20]
-	case 2:
-		return either(name, "to", to)
-	case 3:
-		return either(name, "via", via)
-	case 4:
-		switch name[1] | 0x20 {
-		case 'r':
-			return either(name, "from", from)
-		case 's':
-			if k := either(name, "cseq", cseq); k != other {
-				return k
-			}
-			return either(name, "rseq", rseq)
-		case 'a':
-			return either(name, "rack", rack)
-		}
-	case 5:
-		return either(name, "event", event)
-	case 6:
-		return either(name, "min-se", minSE)
-	case 7:
-		if name[0]|0x20 == 'c' {
-			return either(name, "call-id", callID)
-		}
-		return either(name, "expires", expires)
-	case 8:
-		if k := either(name, "refer-to", referTo); k != other {
-			return k
-		}
-		return either(name, "replaces", replaces)
-	case 9:
-		return either(name, "timestamp", timestamp)
-	case 11:
-		if name[0]|0x20 == 'm' {
-			return either(name, "max-breadth", maxBreadth)
-		}
-		return either(name, "referred-by", referredBy)
-	case 12:
-		if name[0]|0x20 == 'm' {
-			return either(name, "max-forwards", maxForwards)
-		}
-		return either(name, "content-type", contentType)
-	case 14:
-		return either(name, "content-length", contentLength)
-	case 15:
-		return either(name, "session-expires", sessionExpires)
-	}
-	return other
+// names are the long forms, spelled as in the standards.
+var names = [...]string{
+	via: "Via", from: "From", to: "To", callID: "Call-ID", cseq: "CSeq", timestamp: "Timestamp", contentLength: "Content-Length",
+	maxForwards: "Max-Forwards", maxBreadth: "Max-Breadth", contentType: "Content-Type", event: "Event", expires: "Expires", minSE: "Min-SE",
+	rack: "RAck", referTo: "Refer-To", referredBy: "Referred-By", replaces: "Replaces", rseq: "RSeq", sessionExpires: "Session-Expires",
 }
 
 // compact forms: RFC 3261 7.3.3, and the RFCs of their headers.
 var compact = [256]kind{'v': via, 'f': from, 't': to, 'i': callID, 'l': contentLength, 'c': contentType,
 	'o': event, 'x': sessionExpires, 'r': referTo, 'b': referredBy}
 
-func either(name []byte, lower string, k kind) kind {
-	for i := range len(lower) {
-		if name[i]|0x20 != lower[i] {
-			return other
-		}
+// byEnds finds the only long name that can have this first and last letter. No two names may have both in common.
+var byEnds = func() (t [32][32]kind) {
+	for k := via; int(k) < len(names); k++ {
+		name := names[k]
+		t[name[0]%32][name[len(name)-1]%32] = k
 	}
-	return k
+	return t
+}()
+
+// identify knows a name in its long or compact form, without case.
+func identify(name []byte) kind {
+	if len(name) == 1 {
+		return compact[name[0]|0x20]
+	}
+	k := byEnds[name[0]%32][name[len(name)-1]%32]
+	if len(name) == len(names[k]) && (string(name) == names[k] || strings.EqualFold(string(name), names[k])) {
+		return k
+	}
+	return other
 }
