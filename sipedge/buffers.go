@@ -8,10 +8,31 @@ const (
 	maxBuffers = 1024
 )
 
-// bufferPool is a shard's free buffers.
+// bufferPool is a shard's free buffers and transactions.
 type bufferPool struct {
-	list     [][]byte
-	messages []*message.Message
+	list      [][]byte
+	messages  freeList[message.Message]
+	invites   freeList[invite]
+	exchanges freeList[exchange]
+}
+
+// freeList holds values that are used again, as they were left.
+type freeList[T any] []*T
+
+func (l *freeList[T]) get() *T {
+	n := len(*l)
+	if n == 0 {
+		return new(T)
+	}
+	v := (*l)[n-1]
+	*l = (*l)[:n-1]
+	return v
+}
+
+func (l *freeList[T]) put(v *T) {
+	if len(*l) < maxBuffers {
+		*l = append(*l, v)
+	}
 }
 
 // hold copies b into a buffer.
@@ -42,18 +63,14 @@ func (p *bufferPool) keep(buf, b []byte) []byte {
 
 // holdMessage copies a parsed message, which costs a tenth of parsing it again.
 func (p *bufferPool) holdMessage(m *message.Message) (kept *message.Message) {
-	if n := len(p.messages); n > 0 {
-		kept, p.messages = p.messages[n-1], p.messages[:n-1]
-	} else {
-		kept = new(message.Message)
-	}
+	kept = p.messages.get()
 	m.CopyTo(kept)
 	return kept
 }
 
 // freeMessage gives a copy back; m may be nil.
 func (p *bufferPool) freeMessage(m *message.Message) {
-	if m != nil && cap(m.Raw) <= bufferSize && len(p.messages) < maxBuffers {
-		p.messages = append(p.messages, m)
+	if m != nil && cap(m.Raw) <= bufferSize {
+		p.messages.put(m)
 	}
 }

@@ -39,6 +39,10 @@ type dialogTable struct {
 	shard *shard
 	up    map[callID]*dialog
 	ended endings
+
+	// Buffers of establish; on its stack they would escape to the heap.
+	draft   records.Dialog
+	encoded []byte
 }
 
 // maxDialogs bounds the dialogs one edge remembers, as the journal does.
@@ -61,8 +65,9 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 		inv.inflight = false
 		s.edge.metrics.InFlight.Add(-1)
 	}
-	r := inv.dialogRecord()
-	addEnds(&r, inv, l, m)
+	r := &ds.draft
+	*r = inv.dialogRecord()
+	addEnds(r, inv, l, m)
 	if inv.media != nil {
 		inv.media.session.Up()
 		r.Media = inv.media.session.Append(nil)
@@ -78,10 +83,11 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 	ds.remember(d, now+call.Instant(inv.topology.maxDuration))
 	ds.refreshed(d, l.sent, m, now)
 	var err error
-	if d.record, err = r.Append(make([]byte, 0, 512)); err != nil {
+	if ds.encoded, err = r.Append(ds.encoded[:0]); err != nil {
 		s.edge.log.Warn("dialog is not recorded", "call", inv.id.String(), "error", err)
 	}
-	if err := s.edge.keeper.Answered(&r); err != nil {
+	d.record = bytes.Clone(ds.encoded)
+	if err := s.edge.keeper.Answered(r); err != nil {
 		s.edge.alerts.meter.unjournaled.Add(1)
 	}
 	s.reporter.answered(&inv.report, inv.trunk, l)

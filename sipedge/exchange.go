@@ -34,13 +34,15 @@ const maxExchanges = 1 << 17
 // gone implements transaction.
 func (x *exchange) gone() {
 	s := x.shard
-	if x.done == nil {
-		s.exchanges--
-	}
 	delete(s.txs.clients, x.client)
 	s.buffers.free(x.request.Sent)
 	s.buffers.free(x.request.Raw)
 	x.request.Sent, x.request.Raw = nil, nil
+	if x.done == nil {
+		s.exchanges--
+		*x = exchange{txHead: txHead{dead: true, pos: -1}} // a step may still hold it
+		s.buffers.exchanges.put(x)
+	}
 }
 
 // expire implements transaction.
@@ -58,7 +60,8 @@ func (x *exchange) broken(f transport.Flow, why error, now call.Instant) {
 // forwardInDialog carries one in-dialog request other than INVITE and ACK.
 func (d *dialogRouter) forwardInDialog(f transport.Flow, m *message.Message, top *topology, p *dialogRequest, key, id uint64, now call.Instant) {
 	d.shard.exchanges++
-	x := &exchange{topology: top, trunk: p.trunk, request: p.requestContext(), method: m.Method, toCaller: p.Token.Direction == token.ToCaller, cseq: m.CSeq}
+	x := d.shard.buffers.exchanges.get()
+	*x = exchange{topology: top, trunk: p.trunk, request: p.requestContext(), method: m.Method, toCaller: p.Token.Direction == token.ToCaller, cseq: m.CSeq}
 	d.shard.txs.adopt(x, key, id, returnFlow(f, &m.Via))
 	x.viaPort = m.Via.Port
 	d.shard.current = x

@@ -54,13 +54,9 @@ type reinviteState struct {
 }
 
 func (s *shard) newInvite() *invite {
-	if n := len(s.invites); n > 0 {
-		inv := s.invites[n-1]
-		s.invites = s.invites[:n-1]
-		inv.dead = false
-		return inv
-	}
-	return &invite{}
+	inv := s.buffers.invites.get()
+	inv.dead = false
+	return inv
 }
 
 // gone implements transaction: it frees everything that the invite has.
@@ -70,12 +66,10 @@ func (inv *invite) gone() {
 		s.exchanges--
 	}
 	inv.shrink()
-	if len(s.invites) < maxBuffers {
-		inv.targets.cut(0)
-		*inv = invite{call: inv.call, legs: inv.legs[:0], targets: inv.targets}
-		inv.dead, inv.pos = true, -1 // until somebody takes it again: a step may still hold it
-		s.invites = append(s.invites, inv)
-	}
+	inv.targets.cut(0)
+	*inv = invite{call: inv.call, legs: inv.legs[:0], targets: inv.targets}
+	inv.dead, inv.pos = true, -1 // until somebody takes it again: a step may still hold it
+	s.buffers.invites.put(inv)
 }
 
 // shrink frees what only an unfinished call needs.

@@ -50,7 +50,6 @@ type shard struct {
 	effects  []call.Effect
 	xeffects []call.Effect // of exchanges, which may begin inside a call's step
 	spare    message.Message
-	invites  []*invite
 	tries    []records.Attempt
 }
 

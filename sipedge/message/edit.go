@@ -202,7 +202,7 @@ func (w *writer) via(i int, h *Header) {
 		w.skip(i)
 	case !top:
 	case w.e.PopVia:
-		_, rest, _ := cutValue(h.Value)
+		rest := h.Value[len(w.Via.Value):] // the topmost value begins the line
 		if next, _, ok := cutValue(rest); ok {
 			w.begin(h)
 			w.from = w.offset(next)

@@ -28,6 +28,10 @@ type Encoder struct {
 type object struct {
 	b    []byte
 	more bool // a field was written, a comma comes first
+
+	// The times of a record mostly lie in one second, which is formatted once.
+	second     int64
+	secondText []byte
 }
 
 func (o *object) open(kind string) {
@@ -41,13 +45,11 @@ func (o *object) close() []byte { return append(o.b, '}', '\n') }
 
 // key writes a name of ours: plain ASCII, nothing to escape.
 func (o *object) key(name string) {
+	b := o.b
 	if o.more {
-		o.b = append(o.b, ',')
+		b = append(b, ',')
 	}
-	o.more = true
-	o.b = append(o.b, '"')
-	o.b = append(o.b, name...)
-	o.b = append(o.b, '"', ':')
+	o.b, o.more = append(append(append(b, '"'), name...), '"', ':'), true
 }
 
 func (o *object) uint(name string, v uint64) {
@@ -127,25 +129,30 @@ func (o *object) addr(name string, a netip.AddrPort) {
 }
 
 // time writes microseconds; instants of the store have no more.
-func (o *object) time(name string, at time.Time) { o.instant(name, at, 1000, 6) }
+func (o *object) time(name string, at time.Time) { o.instant(name, at, 6) }
 
 // exact writes nanoseconds: the ends of a clock interval decide, and rounding
 // one inward would let a replay of the decision come out otherwise.
-func (o *object) exact(name string, at time.Time) { o.instant(name, at, 1, 9) }
+func (o *object) exact(name string, at time.Time) { o.instant(name, at, 9) }
 
-func (o *object) instant(name string, at time.Time, unit, digits int) {
+func (o *object) instant(name string, at time.Time, digits int) {
 	if at.IsZero() {
 		return
 	}
 	o.key(name)
-	o.b = append(o.b, '"')
-	o.b = at.UTC().AppendFormat(o.b, time.RFC3339)
-	o.b[len(o.b)-1] = '.' // over the Z
-	from := len(o.b)
-	o.b = append(o.b, "000000000Z\""[9-digits:]...)
-	for v, i := at.Nanosecond()/unit, from+digits-1; v > 0; v, i = v/10, i-1 {
-		o.b[i] += byte(v % 10)
+	b := append(o.b, '"')
+	if o.secondText != nil && o.second == at.Unix() {
+		b = append(b, o.secondText...)
+	} else {
+		b = at.UTC().AppendFormat(b, time.RFC3339)
+		b = b[:len(b)-len("Z")]
+		o.second, o.secondText = at.Unix(), b[len(o.b)+1:]
 	}
+	// The leading 1 keeps the fraction's zeros, and the point takes its place.
+	point := len(b)
+	b = strconv.AppendInt(b, int64(1e9+at.Nanosecond()), 10)[:point+1+digits]
+	b[point] = '.'
+	o.b = append(b, 'Z', '"')
 }
 
 // millis writes a duration in milliseconds, rounded down.
@@ -167,13 +174,25 @@ func (o *object) number(name string, n e164.Number, e *Encoder) {
 
 const hexDigits = "0123456789abcdef"
 
+// verbatim marks the bytes that need no escape.
+var verbatim = func() (t [256]bool) {
+	for c := ' '; c < 0x7f; c++ {
+		t[c] = c != '"' && c != '\\'
+	}
+	return t
+}()
+
 // appendText quotes a text of at most maxText bytes. Everything but printable
 // ASCII becomes an escape: control bytes for the sake of terminals and line
 // readers, the rest of Unicode because its direction marks can make a line show
 // something else than it says. Bytes that are no UTF-8 become U+FFFD.
 func appendText[T ~string | ~[]byte](dst []byte, s T) []byte {
-	dst = append(dst, '"')
-	for i := 0; i < len(s); {
+	i := 0
+	for i < min(len(s), maxText) && verbatim[s[i]] {
+		i++
+	}
+	dst = append(append(dst, '"'), s[:i]...)
+	for i < len(s) {
 		if i >= maxText {
 			dst = append(dst, "..."...)
 			break
@@ -183,7 +202,7 @@ func appendText[T ~string | ~[]byte](dst []byte, s T) []byte {
 		case c == '"' || c == '\\':
 			dst = append(dst, '\\', c)
 			i++
-		case c >= ' ' && c < 0x7f:
+		case verbatim[c]:
 			dst = append(dst, c)
 			i++
 		case c < utf8.RuneSelf:

@@ -208,3 +208,18 @@ func BenchmarkAppendCDR(b *testing.B) {
 		dst = plain.AppendCDR(dst[:0], c)
 	}
 }
+
+// Times of one record share the text of their second, also while the line outgrows its buffer.
+func TestTimesReadAsPackageTimeWritesThem(t *testing.T) {
+	var o object
+	want := ""
+	for _, nanos := range []int64{0, 1, 999, 1000, 999_999_999, 1e9, 5, -1, 1_798_761_599_999_999_999, 1_798_761_600e9} {
+		at := time.Unix(0, nanos).In(time.FixedZone("", 3600))
+		o.time("us", at)
+		o.exact("ns", at)
+		want += at.UTC().Format(`,"us":"2006-01-02T15:04:05.000000Z","ns":"2006-01-02T15:04:05.000000000Z"`)
+	}
+	if string(o.b) != want[1:] {
+		t.Errorf("got  %s\nwant %s", o.b, want[1:])
+	}
+}

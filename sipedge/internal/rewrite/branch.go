@@ -1,6 +1,7 @@
 package rewrite
 
 import (
+	"bytes"
 	"encoding/binary"
 	"net/netip"
 
@@ -155,6 +156,9 @@ func (b *Border) Spiral(m *message.Message) bool {
 // ownBranch says whether a Via of ours in a request has a branch that is wanted.
 func (b *Border) ownBranch(m *message.Message, wanted func(*BranchData) bool) bool {
 	for value := range m.Values(message.KVia) {
+		if bytes.Equal(value, m.Via.Value) && !b.OwnVia(&m.Via) {
+			continue // the topmost one is parsed already
+		}
 		v, err := message.ParseVia(value)
 		if err != nil || !b.OwnVia(&v) {
 			continue
