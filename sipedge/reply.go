@@ -61,10 +61,23 @@ func (r *responder) refuseCall(f transport.Flow, m *message.Message, t *trunk, a
 	a := t.Profile.Final(o)
 	r.shard.edge.alerts.turnedAway(t, o, because)
 	kept := r.refuse(f, m, refusal{code: a.Code, phrase: a.Reason, lines: r.finalLines(t, a, because), because: because, outcome: o.String(), trunk: t})
-	r.shard.txs.completed.remember(key, completedTx{id: id, code: uint16(a.Code)}, now)
+	r.shard.txs.completed.remember(key, completedTx{id: id, code: uint16(a.Code), outcome: o, trunk: t.hash}, now)
 	if o != profile.Loop { // that call was told of when it first came
 		r.shard.reporter.turnedAway(CallLine{Trunk: t.id, From: asked.From, To: asked.To, Decision: routing.Refuse(routing.RetryElsewhere, because), Because: because, Outcome: o.String(), Code: a.Code}, kept)
 	}
+}
+
+// repeat answers a retransmission with the status of its completed transaction. A refused call gets its
+// cause and a Retry-After again: a 503 without one counts as a 500 (RFC 3261 section 21.5.4).
+func (r *responder) repeat(f transport.Flow, m *message.Message, done completedTx) {
+	code := int(done.code)
+	phrase, lines := message.ReasonPhrase(code), []byte(nil)
+	if t := r.shard.edge.topology.Load().trunkByHash[done.trunk]; t != nil {
+		if a := t.Profile.Final(done.outcome); a.Code == code { // a reload may have changed the profile
+			phrase, lines = a.Reason, r.finalLines(t, a, "")
+		}
+	}
+	r.sendReply(f, m, r.reply(f, m, code, phrase, lines))
 }
 
 // finalLines are the header lines of a final response of our own.

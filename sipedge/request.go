@@ -107,7 +107,7 @@ func (s *shard) handleRetransmission(t completedTx, f transport.Flow, m *message
 			s.inDialog.ackAnswer(f, m, now)
 		}
 	case t.code != 0:
-		s.replies.sendReply(f, m, s.replies.reply(f, m, int(t.code), message.ReasonPhrase(int(t.code)), nil))
+		s.replies.repeat(f, m, t)
 	}
 }
 

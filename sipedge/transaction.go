@@ -8,6 +8,7 @@ import (
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
+	"github.com/speakops/sipedge/sipedge/profile"
 	"github.com/speakops/sipedge/sipedge/transport"
 )
 
@@ -146,6 +147,10 @@ type completedTx struct {
 	id       uint64
 	code     uint16 // answer to a retransmission, 0 to absorb it
 	answered bool   // an INVITE, with a 2xx: an ACK may be the callee's
+
+	// Of a call that was refused before its decision: why, and its trunk's hash. The trunk is 0 otherwise.
+	outcome profile.Outcome
+	trunk   uint32
 }
 
 // maxCompleted bounds the completed transactions of a shard to some 40 MB. Beyond it the oldest

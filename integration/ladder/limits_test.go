@@ -138,7 +138,11 @@ func TestARefusalHolds(t *testing.T) {
 		s1.Want("ACK")
 		ringing.AckFailure(caller.Want("486"))
 		turned.Again()
-		turned.AckFailure(caller.Want("503"))
+		again := caller.Want("503") // the first one may have been lost
+		if Header(again, "Retry-After") == "" || !strings.HasPrefix(Header(again, "Reason"), "Q.850;cause=42") {
+			t.Errorf("the repeated refusal lacks Retry-After or its cause:\n%s", again)
+		}
+		turned.AckFailure(again)
 		s1.Silent()
 		next, _ := h.Talk(caller, s1, speakops)
 		h.HangUp(next, s1)
