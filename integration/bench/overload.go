@@ -19,7 +19,7 @@ type overload struct {
 	Twice  time.Duration `default:"24s" help:"Length of each stretch beyond the capacity."`
 	Ignore float64       `default:"0.80" help:"Of the capacity that must be answered where callers ignore the edge."`
 	Obey   float64       `default:"0.95" help:"Of the capacity that must be answered where callers speak RFC 7339 or 7415."`
-	Trunk  string        `default:"udp" enum:"udp,apart,tcp" help:"How calls come: udp to the listener of the gateways, apart to a UDP listener of their own, or tcp."`
+	Trunk  string        `default:"udp" enum:"udp,apart,tcp,tls" help:"How calls come: udp to the listener of the gateways, apart to a UDP listener of their own, tcp or tls."`
 	Buffer string        `help:"The edge's receive_buffer; 208KiB is what many hosts allow at most."`
 	First  float64       `hidden:""` // has no effect, and is still accepted
 }
@@ -29,8 +29,9 @@ type overload struct {
 // capacity is measured at the same time, at a second edge.
 func (o *overload) Run(ctx context.Context, b *bench) error {
 	plain := site.Settings{Apart: o.Trunk == "apart"}
-	if o.Trunk == "tcp" {
-		plain.Transport = "tcp"
+	secure, stream := o.Trunk == "tls", o.Trunk == "tcp" || o.Trunk == "tls"
+	if stream {
+		plain.Transport = o.Trunk
 	}
 	controlled := plain
 	controlled.QueueDelay, controlled.Buffer = 20*time.Millisecond, o.Buffer
@@ -49,7 +50,7 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 		return err
 	}
 	defer stopReference()
-	_, capacity, err := face(ctx, flooded, reference, patient(site.Crowd{For: o.For, Settle: o.For / 3, TCP: o.Trunk == "tcp"}))
+	_, capacity, err := face(ctx, flooded, reference, patient(site.Crowd{For: o.For, Settle: o.For / 3, TCP: stream, TLS: secure}))
 	if err != nil {
 		return err
 	}
@@ -57,7 +58,7 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 	var short error
 	for _, obey := range []string{"", "loss", "rate"} {
 		var t site.Turnout
-		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Follows: &site.Pace{Times: o.Times}, Obey: obey, TCP: o.Trunk == "tcp"}
+		crowd := site.Crowd{Rate: o.Times * capacity, For: o.Twice, Settle: o.Twice / 3, Follows: &site.Pace{Times: o.Times}, Obey: obey, TCP: stream, TLS: secure}
 		if t, capacity, err = face(ctx, flooded, reference, crowd); err != nil {
 			return err
 		}

@@ -25,6 +25,8 @@ type Crowd struct {
 	Window int
 	// TCP makes them call over one connection, and repeat nothing.
 	TCP bool
+	// TLS encrypts that connection.
+	TLS bool
 	// Leads counts their answered calls for another crowd, whose rate Follows it. Both may be nil.
 	Leads, Follows *Pace
 }
@@ -93,7 +95,16 @@ type due struct {
 
 // Face lets a crowd loose on a system.
 func (r *Running) Face(ctx context.Context, w Crowd) (Turnout, error) {
-	conn, err := dialTrunk(r.site.Proxy, w.TCP)
+	port := r.site.Proxy
+	if w.TLS {
+		p, err := newPipe(addr(port))
+		if err != nil {
+			return Turnout{}, err
+		}
+		defer func() { _ = p.Close() }()
+		port = p.Addr().(*net.TCPAddr).Port
+	}
+	conn, err := dialTrunk(port, w.TCP)
 	if err != nil {
 		return Turnout{}, err
 	}
