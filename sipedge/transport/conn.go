@@ -117,7 +117,7 @@ func (c *conn) read() error {
 		if err := c.ended(); err != nil {
 			return err
 		}
-		n, err := c.nc.Read(buf.Space())
+		n, err := c.readArrived(buf.Space())
 		buf.Wrote(n)
 		if n > 0 {
 			took, err := c.take(&buf, &k)
@@ -139,6 +139,17 @@ func (c *conn) read() error {
 			return c.why(err, buf.Partial())
 		}
 	}
+}
+
+// readArrived waits for bytes and reads all that have arrived. A Read of crypto/tls returns one
+// record, and a peer that writes one for each message would never be answered in batches.
+func (c *conn) readArrived(b []byte) (int, error) {
+	n, err := c.nc.Read(b)
+	if err != nil || c.flow.Proto != TLS || c.wire.in == nil {
+		return n, err
+	}
+	more, err := c.wire.in.readOn(c.nc, b[n:])
+	return n + more, err
 }
 
 // take delivers what is whole; took says that a message was. An error means

@@ -3,6 +3,7 @@
 package transport
 
 import (
+	"errors"
 	"io"
 	"os"
 	"syscall"
@@ -21,6 +22,8 @@ type inlet struct {
 	errno syscall.Errno
 	recv  func(fd uintptr) bool
 
+	drained  bool // the last read left nothing in the kernel
+	noWait   bool // see readOn
 	enlarged bool
 }
 
@@ -48,25 +51,46 @@ func (in *inlet) once(fd uintptr) bool {
 		n, _, errno := syscall.RawSyscall(unix.SYS_RECVMSG, fd, uintptr(unsafe.Pointer(&in.hdr)), unix.MSG_DONTWAIT)
 		if errno != unix.EINTR {
 			in.n, in.errno = int(n), errno
-			return errno != unix.EAGAIN
+			return errno != unix.EAGAIN || in.noWait
 		}
 	}
 }
 
 func (in *inlet) read(raw syscall.RawConn, b []byte) (int, error) {
+	if in.noWait && in.drained {
+		return 0, os.ErrDeadlineExceeded
+	}
 	in.iov.Base = unsafe.SliceData(b)
 	in.iov.SetLen(len(b))
 	err := raw.Read(in.recv)
-	in.iov.Base = nil
+	in.iov.Base, in.drained = nil, in.n < len(b)
 	switch {
 	case err != nil:
 		return 0, err
+	case in.errno == unix.EAGAIN:
+		return 0, os.ErrDeadlineExceeded
 	case in.errno != 0:
 		return 0, os.NewSyscallError("recvmsg", in.errno)
 	case in.n == 0:
 		return 0, io.EOF
 	}
 	return in.n, nil
+}
+
+// readOn fills b with the further TLS records that have arrived, and waits for none. Where the inlet
+// would wait it reports a timeout, after which crypto/tls can go on in the middle of a record.
+func (in *inlet) readOn(secure io.Reader, b []byte) (n int, err error) {
+	in.noWait = true
+	defer func() { in.noWait = false }()
+	for n < len(b) && err == nil {
+		var more int
+		more, err = secure.Read(b[n:])
+		n += more
+	}
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		return n, nil // the next read sees a real deadline again
+	}
+	return n, err
 }
 
 func (in *inlet) stamp() int64 { return in.ctl.stamp(int(in.hdr.Controllen)) }

@@ -114,3 +114,31 @@ func TestMessagesOfConnectionsTellHowLongTheyWaited(t *testing.T) {
 		}
 	}
 }
+
+// Most peers write a record for each message. Those that arrive together are answered in one
+// record, which does not wait for a further one that has come only in part.
+func TestTLSRecordsOfOneSegmentAreAnsweredTogether(t *testing.T) {
+	ca := newCA(t)
+	ls := listeners("tls 127.0.0.1:0")
+	ls[0].TLS = mutual(t, ca)
+	r := &recorder{}
+	r.receive = func(f Flow, _ *message.Message) { mustSend(t, r.l, f, "x") }
+	l := start(t, Options{Listeners: ls}, r)
+	h := &held{Conn: dialTCP(t, l.Addr(0))}
+	c := tls.Client(h, &tls.Config{RootCAs: ca.pool, ServerName: "edge.example.com", MinVersion: tls.VersionTLS13})
+	for range 11 {
+		if _, err := c.Write(request("OPTIONS", 0)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	cut := len(h.waiting) - 20
+	for i, piece := range [][]byte{h.waiting[:cut], h.waiting[cut:]} {
+		if _, err := h.Conn.Write(piece); err != nil {
+			t.Fatal(err)
+		}
+		want := []int{10, 1}[i]
+		if n, err := c.Read(make([]byte, 100)); n != want {
+			t.Fatalf("%d answers in a record, want %d: %v", n, want, err)
+		}
+	}
+}

@@ -4,6 +4,7 @@ package transport
 
 import (
 	"errors"
+	"io"
 	"net"
 	"net/netip"
 	"syscall"
@@ -36,5 +37,6 @@ type inlet struct{}
 
 func newInlet(syscall.RawConn) *inlet                    { return nil }
 func (*inlet) read(syscall.RawConn, []byte) (int, error) { return 0, errors.ErrUnsupported }
+func (*inlet) readOn(io.Reader, []byte) (int, error)     { return 0, nil }
 func (*inlet) stamp() int64                              { return 0 }
 func (*inlet) full(syscall.RawConn) bool                 { return false }
