@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -77,6 +78,7 @@ func startDemo(t *testing.T, edges int, ahead time.Duration, more ...string) *de
 	d.run = cmd.Process
 	t.Cleanup(func() {
 		_ = cmd.Process.Signal(os.Interrupt)
+		_ = cmd.Process.Signal(syscall.SIGCONT) // a test may have failed while it was stopped
 		_ = cmd.Wait()
 		if t.Failed() {
 			t.Logf("sipedge dev:\n%s", d.out)
@@ -239,11 +241,13 @@ func (b *browser) login(token string) {
 	b.press("Log in")
 }
 
-// press clicks what has this text, a button or a link that looks like one.
+// press clicks what has this text, a button or a link that looks like one, and waits for the next
+// page. Otherwise the next step could find its words on the page that is being left.
 func (b *browser) press(text string) {
 	b.t.Helper()
-	script := fmt.Sprintf(`(() => { const e = [...document.querySelectorAll("main button, main a")].find(e => e.textContent.trim().startsWith(%q)); if (e) e.click(); return !!e })()`, text)
+	script := fmt.Sprintf(`(() => { const e = [...document.querySelectorAll("main button, main a")].find(e => e.textContent.trim().startsWith(%q)); if (e) { window.pressed = true; e.click() } return !!e })()`, text)
 	b.until("there is "+text, script)
+	b.until(text+" leads to a page", `!window.pressed && document.readyState === "complete"`)
 }
 
 // shows waits until the page has a text.
