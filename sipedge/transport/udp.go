@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -25,6 +26,9 @@ type socket struct {
 	drops  drops
 	out    outbox
 	failed atomic.Pointer[time.Time] // when the kernel last refused a datagram
+
+	bundler   bundler
+	explained sync.Once // that it bundles
 }
 
 // addrPorts is what a PacketConn offers that spares an allocation per address.

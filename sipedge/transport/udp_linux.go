@@ -36,6 +36,7 @@ const (
 type kernelSocket struct {
 	fd     int
 	six    bool         // AF_INET6: IPv4 addresses are mapped
+	splits bool         // it takes bundles of several datagrams
 	refs   atomic.Int64 // readers and senders inside, and one for being open
 	closed atomic.Bool
 
@@ -46,11 +47,7 @@ type kernelSocket struct {
 	ctls  [batchSize]control
 	got   [batchSize]datagram
 
-	out struct { // of sendMany; an INVITE causes two datagrams
-		msgs  [2 * batchSize]mmsghdr
-		iovs  [2 * batchSize]unix.Iovec
-		names [2 * batchSize]rawudp.Name
-	}
+	out sendArgs
 }
 
 // control receives the one control message that is asked for: when the kernel
@@ -106,7 +103,7 @@ func (k *kernelSocket) tune(receiveBuffer int) error {
 	if err != nil {
 		return err
 	}
-	k.six = domain == unix.AF_INET6
+	k.six, k.splits = domain == unix.AF_INET6, canSplit(k.fd)
 	if unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, receiveBuffer) != nil {
 		unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUF, receiveBuffer)
 	}
@@ -214,31 +211,6 @@ func (k *kernelSocket) send(b []byte, to netip.AddrPort) error {
 	}
 	defer k.leave()
 	return rawudp.Send(k.fd, b, &name, size)
-}
-
-// sendMany gives the first of these datagrams to the kernel by one system call, and says how many
-// it has taken. Only one goroutine calls it at a time.
-func (k *kernelSocket) sendMany(bytes []byte, messages []outgoing) int {
-	out, n := &k.out, 0
-	for _, m := range messages[:min(len(messages), len(out.msgs))] {
-		size := rawudp.Put(&out.names[n], m.to, k.six)
-		if size == 0 {
-			break
-		}
-		out.iovs[n] = unix.Iovec{Base: unsafe.SliceData(bytes), Len: uint64(m.size)}
-		out.msgs[n].hdr = unix.Msghdr{Name: (*byte)(unsafe.Pointer(&out.names[n])), Namelen: uint32(size), Iov: &out.iovs[n], Iovlen: 1}
-		bytes = bytes[m.size:]
-		n++
-	}
-	if !k.enter() {
-		return 0
-	}
-	defer k.leave()
-	sent, _, errno := syscall.RawSyscall6(unix.SYS_SENDMMSG, uintptr(k.fd), uintptr(unsafe.Pointer(&out.msgs[0])), uintptr(n), unix.MSG_DONTWAIT, 0, 0)
-	if errno != 0 {
-		return 0
-	}
-	return int(sent)
 }
 
 // enter keeps the descriptor from being closed, and given to another file, under
