@@ -50,11 +50,12 @@ func (o *overload) Run(ctx context.Context, b *bench) error {
 		return err
 	}
 	defer stopReference()
-	_, capacity, err := face(ctx, flooded, reference, patient(site.Crowd{For: o.For, Settle: o.For / 3, TCP: stream, TLS: secure}))
+	alike, capacity, err := face(ctx, flooded, reference, patient(site.Crowd{For: o.For, Settle: o.For / 3, TCP: stream, TLS: secure}))
 	if err != nil {
 		return err
 	}
-	fmt.Printf("capacity: %.0f calls answered a second with %.0f %% of a processor\n", capacity, 100*o.Share)
+	fmt.Printf("capacity: %.0f calls answered a second with %.0f %% of a processor; under the same load the other edge answers %.0f %% of it\n",
+		capacity, 100*o.Share, 100*alike.Goodput()/capacity)
 	var short error
 	for _, obey := range []string{"", "loss", "rate"} {
 		var t site.Turnout
