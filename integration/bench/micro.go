@@ -31,7 +31,7 @@ var onCallPath = map[string]string{
 	"./sipedge/message":        "Parse|AppendRequest|AppendResponse|Reply|CopyTo",
 	"./sipedge/message/token":  "Seal|Open|Sum",
 	"./sipedge/call":           "Step",
-	"./sipedge":                "Deadlines",
+	"./sipedge":                "Deadlines|Call|Refusal",
 	"./sipedge/profile":        "Called",
 	"./sipedge/records":        "AppendDecision|AppendCDR|DialogAppend",
 	"./sipedge/observe":        "Count",
