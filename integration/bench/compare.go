@@ -85,12 +85,15 @@ func (c *compare) visit(ctx context.Context, b *bench, sys site.System, round in
 		}
 		note("%s", line(rung))
 		rungs = append(rungs, rung)
-		if rung.Failed > rung.Calls/20 && !c.Beyond {
+		if overloaded(rung) && !c.Beyond {
 			break
 		}
 	}
 	return rungs, nil
 }
+
+// overloaded says that a system has not carried a load, so that its CPU for each call says nothing.
+func overloaded(r site.Rung) bool { return r.Failed > r.Calls/20 }
 
 func line(r site.Rung) string {
 	mark := ""

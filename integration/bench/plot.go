@@ -3,14 +3,16 @@ package main
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/speakops/sipedge/integration/bench/site"
 )
 
 // plot draws CPU per call relative to the generators, and the 99th percentile
-// of INVITE to 180, over the rate.
+// of INVITE to 180, over the rates that a system has carried.
 func plot(r Results) []byte {
+	r.Rungs = slices.DeleteFunc(slices.Clone(r.Rungs), overloaded)
 	var b strings.Builder
 	b.WriteString(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 960 400" font-family="sans-serif" font-size="12">` + "\n")
 	b.WriteString(`<rect width="960" height="400" fill="white"/>` + "\n")

@@ -21,14 +21,14 @@ func table(r Results, systems []site.System) string {
 				continue
 			}
 			ratio := ""
-			if base, ok := median(r, "kamailio-table", rate); ok && base.XGen() > 0 {
+			if base, ok := median(r, "kamailio-table", rate); ok && base.XGen() > 0 && !overloaded(base) && !overloaded(m) {
 				ratio = fmt.Sprintf("%.2f", m.XGen()/base.XGen())
 			}
 			fmt.Fprintf(&b, "| %s | %d | %d | %d | %.1f | %.2f | %s | %.0f | %.2f | %.2f | %.2f | %.2f | %.0f %% | %.0f |\n", name, rate, m.Failed, m.Retransmissions,
 				m.CPU(), m.XGen(), ratio, float64(m.Memory)/1e6, m.Trying.P99, m.Ringing.P50, m.Ringing.P99, m.Ringing.P999, 100*m.Foreign, m.Goodput)
 		}
 	}
-	b.WriteString("\nx_gen: CPU of the system over CPU of the SIPp callers and gateways in the same rung; \"of table\": that, over Kamailio's with its table in memory.\n")
+	b.WriteString("\nx_gen: CPU of the system over CPU of the SIPp callers and gateways in the same rung; \"of table\": that, over Kamailio's with its table in memory, where both carried the load.\n")
 	b.WriteString("100, 180: from INVITE, by a probe with kernel receive timestamps. retr.: retransmissions of callers and gateways. others: share of the machine used by other work.\n")
 	b.WriteString("goodput: calls completed per second while the load lasted; a call that was refused counts as failed.\n\n")
 	for _, s := range systems {

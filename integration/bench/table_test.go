@@ -76,3 +76,13 @@ func TestWhatGrewIsSeen(t *testing.T) {
 		}
 	}
 }
+
+func TestNothingIsComparedWithAnOverloadedSystem(t *testing.T) {
+	r := Results{Rungs: []site.Rung{fast("kamailio-table", 1000, 500, func(r *site.Rung) { r.Failed = 900 }), fast("edge", 1000, 60, nil)}}
+	if text := table(r, nil); !strings.Contains(text, "| edge | 1000 | 0 | 0 | 60.0 | 0.60 |  |") {
+		t.Errorf("the edge is compared with a Kamailio that fails:\n%s", text)
+	}
+	if dots := strings.Count(string(plot(r)), "<circle"); dots != 2 {
+		t.Errorf("%d dots, want only the edge's in each panel", dots)
+	}
+}
