@@ -20,10 +20,10 @@ const (
 	// maxSegments is UDP_MAX_SEGMENTS of the oldest kernels that split.
 	maxSegments = 64
 	// bundleFrom is the datagrams a second from which a socket bundles, some 700 calls. A packet capture
-	// on this host shows a bundle as one datagram, so it is not used where processors are to spare.
+	// on this host shows a bundle as one datagram, so a socket with less traffic sends none.
 	bundleFrom = 5000
-	// unbundledFor is how long a socket does without bundles after the kernel has refused one. It
-	// does so on a route with IPsec or a small MTU.
+	// unbundledFor is how long a socket does without bundles after the kernel has refused one. The
+	// kernel refuses bundles on a route with IPsec or a small MTU.
 	unbundledFor = time.Minute
 )
 
@@ -56,7 +56,7 @@ func (p *bundler) pays(datagrams int, now time.Time) bool {
 // refused notes that the kernel did not take a bundle, and took its datagrams one by one.
 func (p *bundler) refused(now time.Time) { p.notBefore = now.Add(unbundledFor) }
 
-// pack makes bundles of messages whose bytes stand one behind the other; without join, one of each.
+// pack makes bundles of messages whose bytes stand one behind the other. Without join, each message is alone in its bundle.
 // A message only joins the latest bundle of its peer, so each peer gets its messages in their order.
 // The result is valid until the next call.
 func (p *bundler) pack(bytes []byte, messages []outgoing, join bool) []bundle {

@@ -2,6 +2,7 @@ package transport
 
 import (
 	"net"
+	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -68,6 +69,29 @@ func TestAQuietSocketSendsNoBundles(t *testing.T) {
 	showBundles(t, c)
 	sendTogether(t, l, f, "aa", "bb")
 	mustRead(t, c, "aa", "bb")
+}
+
+// A kernel without UDP_SEGMENT would send a bundle as one datagram, and the peer would read only its first message.
+func TestAnOldKernelGetsNoBundles(t *testing.T) {
+	l := busyLayer(t, "udp 127.0.0.1:0")
+	l.ports[0].sockets[0].kernel.splits = false
+	c, f := udpPeer(t, l)
+	showBundles(t, c)
+	sendTogether(t, l, f, "aa", "bb")
+	mustRead(t, c, "aa", "bb")
+}
+
+func TestEachDatagramOfAFailedBundleIsReported(t *testing.T) {
+	l := busyLayer(t, "udp 127.0.0.1:0")
+	unsent := 0
+	l.o.Unsent = func(Flow, error) { unsent++ }
+	sendTogether(t, l, Flow{Peer: netip.MustParseAddrPort("127.0.0.1:0")}, "aa", "bb", "cc")
+	if unsent != 3 {
+		t.Errorf("%d datagrams were reported, want 3", unsent)
+	}
+	if !l.ports[0].sockets[0].bundler.pays(1, time.Now()) {
+		t.Error("a peer that cannot be reached has ended bundling for all peers")
+	}
 }
 
 func TestARefusedBundleLeavesAsDatagrams(t *testing.T) {

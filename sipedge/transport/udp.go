@@ -28,7 +28,7 @@ type socket struct {
 	failed atomic.Pointer[time.Time] // when the kernel last refused a datagram
 
 	bundler   bundler
-	explained sync.Once // that it bundles
+	explained sync.Once // guards explainBundles
 }
 
 // addrPorts is what a PacketConn offers that spares an allocation per address.

@@ -39,7 +39,7 @@ func (s *socket) sendAll(bytes []byte, messages []outgoing) {
 
 // explainBundles tells whoever captures packets on this host why messages seem to be missing.
 func (s *socket) explainBundles() {
-	s.l.o.Logf(int(slog.LevelInfo), "a busy listener uses UDP segmentation offload; a packet capture on this host shows every datagram only after: ethtool -K DEVICE tx-udp-segmentation off",
+	s.l.o.Logf(int(slog.LevelInfo), "a busy listener now uses UDP segmentation offload, so packet captures on this host miss messages; to capture them all, run ethtool -K DEVICE tx-udp-segmentation off",
 		"listener", s.l.o.Listeners[s.listener].Name)
 }
 
