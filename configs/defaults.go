@@ -62,7 +62,7 @@ func defaultRoute() Route {
 }
 
 func defaultGateway() Gateway {
-	return Gateway{Priority: 1, Weight: 1, Egress: Egress{NumberFormat: "e164"}}
+	return Gateway{Priority: 1, Weight: 1, Egress: Egress{NumberFormat: "e164", SRTP: "passthrough"}}
 }
 
 // prefill gives a new list element its defaults before its keys are read.

@@ -22,6 +22,7 @@ sip:
     # advertise: host:port by which peers reach it; the address when left out,
     # needed when that is a wildcard. sockets: UDP sockets sharing the port.
     # receive_buffer: of each of them; the host's net.core.rmem_max bounds it.
+    # media_address: the local address for RTP of peers on this listener; default: media.address.
     - { name: outside-udp, transport: udp, address: "203.0.113.10:5060", sockets: 1, receive_buffer: 4MiB }
     - { name: outside-tcp, transport: tcp, address: "0.0.0.0:5060", advertise: "203.0.113.10:5060" }
     # client_ca asks peers for a certificate; trunks with tls_subject need one that it
@@ -33,7 +34,7 @@ sip:
       cert: /etc/sipedge/tls.crt
       key: "file:/etc/sipedge/tls.key"
       client_ca: /etc/sipedge/trunks-ca.crt
-    - { name: inside-udp, transport: udp, address: "10.20.0.1:5060" }
+    - { name: inside-udp, transport: udp, address: "10.20.0.1:5060", media_address: "10.20.0.1" }
 
 redis:
   mode: standalone                    # standalone, sentinel, cluster; embedded is for sipedge dev
@@ -58,6 +59,7 @@ trunks:                               # who may send us calls, and how their pro
     limits: { cps: 100, burst: 200, concurrent: 2000 }   # 0 is no limit and the default; burst: a second's worth
     media: anchor                     # direct (default), or anchor: RTP runs through this edge; needs media.address
     nat: false                        # true: its media comes from elsewhere than its SDP says
+    asymmetric_rtp: false             # true: send RTP to the address and port in its SDP, not to the source of its RTP
     hide: true                        # hide what lies behind the edge; needs media: anchor
     session_timer: transparent        # transparent, insert
     trust:                            # what of its claims is believed; all false by default
@@ -115,6 +117,8 @@ routes:                               # where an authority's calls go
           headers_add: { X-Edge: "edge-1" }
           headers_strip: [ P-Charge-Info ]
           trace: true                 # INVITEs carry a traceparent; default false
+          srtp: passthrough           # passthrough, required, never: whether media to this gateway is encrypted
+          asymmetric_rtp: false       # as for trunks
           # cert, key: shown when the gateway asks; many want its usage to include client authentication
           tls: { ca: /etc/sipedge/legacy-ca.crt, server_name: legacy-b.example.net }
     no_answer: 2s                     # an address that says nothing at all

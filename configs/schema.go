@@ -57,6 +57,8 @@ type Listener struct {
 	Sockets   int            `yaml:"sockets"` // UDP sockets sharing the port (SO_REUSEPORT); default 1
 
 	ReceiveBuffer ByteSize `yaml:"receive_buffer"` // of each UDP socket; default 4 MiB
+
+	MediaAddress netip.Addr `yaml:"media_address"` // written into SDP sent through this listener; default: media.address
 }
 
 // Trunk is who may send us calls, and how their provider speaks.
@@ -70,8 +72,9 @@ type Trunk struct {
 	Digest         *Digest     `yaml:"digest"`
 	DefaultCountry string      `yaml:"default_country"`
 	Limits         TrunkLimits `yaml:"limits"`
-	Media          string      `yaml:"media"` // direct, anchor
-	NAT            bool        `yaml:"nat"`   // its media comes from other addresses than its SDP says
+	Media          string      `yaml:"media"`          // direct, anchor
+	NAT            bool        `yaml:"nat"`            // its media comes from other addresses than its SDP says
+	AsymmetricRTP  bool        `yaml:"asymmetric_rtp"` // send RTP to the address and port in its SDP, not to the source of its RTP
 	Hide           bool        `yaml:"hide"`
 	SessionTimer   string      `yaml:"session_timer"`
 	Trust          Trust       `yaml:"trust"`
@@ -161,6 +164,9 @@ type Egress struct {
 	TLS          ClientTLS         `yaml:"tls"`
 	Trace        bool              `yaml:"trace"`   // INVITEs carry a traceparent (W3C Trace Context)
 	Trusted      bool              `yaml:"trusted"` // it hears the number of callers who withhold it (RFC 3325)
+
+	SRTP          string `yaml:"srtp"`           // passthrough (default), required, never
+	AsymmetricRTP bool   `yaml:"asymmetric_rtp"` // send RTP to the address and port in its SDP, not to the source of its RTP
 }
 
 // ClientTLS is the edge's identity and trust towards one peer.

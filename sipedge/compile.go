@@ -111,7 +111,7 @@ func (top *compiler) addTrunks(c *configs.Edge, profiles map[string]*profile.Pro
 				Profile: p, Plan: plan, Hide: t.Hide, SessionTimer: t.SessionTimer == "insert", RoutingNumber: t.Trust.RoutingNumber,
 				StripIn: p.Inward(t.Trust.Identity, traced...), StripOut: p.Upstream(),
 			},
-			id: routing.TrunkID(t.ID), hash: token.ID(t.ID), anchor: t.Media == "anchor", nat: t.NAT,
+			id: routing.TrunkID(t.ID), hash: token.ID(t.ID), anchor: t.Media == "anchor", nat: t.NAT, asymmetric: t.AsymmetricRTP,
 			identity: t.Trust.Identity, override: t.Trust.TestOverride,
 			psap: t.Trust.PSAPCallback, diagnostics: t.Trust.Diagnostics, trace: t.Trust.Trace,
 			subject: t.TLSSubject, tls: expected, limits: keepLimits(top.before, t), stats: top.edge.metrics.Trunk(routing.TrunkID(t.ID)), actor: top.edge.actor(t.ID),
@@ -245,6 +245,7 @@ func (top *compiler) hop(r *route, rc configs.Route, g configs.Gateway, index in
 	}
 	_, rest, _ := strings.Cut(g.URI, ":")
 	h.uri, h.trace, h.trusted = []byte(rest), g.Egress.Trace, g.Egress.Trusted
+	h.srtp, h.asymmetric = g.Egress.SRTP, g.Egress.AsymmetricRTP
 	for _, name := range slices.Sorted(maps.Keys(g.Egress.HeadersAdd)) {
 		h.add = append(h.add, name+": "+g.Egress.HeadersAdd[name]+"\r\n"...)
 	}

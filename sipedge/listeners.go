@@ -20,6 +20,7 @@ type listener struct {
 	host  []byte
 	port  uint16
 	shown netip.AddrPort // the address ladders and captures give it
+	media netip.Addr     // written into SDP; the zero value means media.address
 }
 
 // listenerFor picks where a request towards a target leaves: by the wanted
@@ -118,7 +119,7 @@ func (top *compiler) addListeners(c *configs.Edge) {
 		host, port := splitAdvertise(l)
 		one := listener{
 			name: l.Name, hash: token.ID(l.Name), proto: protoNamed(l.Transport), addr: l.Address,
-			host: []byte(strings.Trim(host, "[]")), port: port, shown: shownAddr(l),
+			host: []byte(strings.Trim(host, "[]")), port: port, shown: shownAddr(l), media: l.MediaAddress,
 		}
 		top.listeners = append(top.listeners, one)
 		top.border.Listeners = append(top.border.Listeners, rewrite.NewListener(l.Transport, host, port))

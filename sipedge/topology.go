@@ -64,6 +64,7 @@ type trunk struct {
 	limits      *ratelimit.Limiter
 	anchor      bool // its media runs through this edge, unless the route says otherwise
 	nat         bool
+	asymmetric  bool // RTP goes to the address in its SDP, not to the source of its RTP
 	identity    bool
 	override    bool
 	psap        bool
@@ -116,6 +117,9 @@ type gatewayPeer struct {
 	strip   map[manner]*message.HeaderSet // only where the gateway strips headers of its own
 	stats   *observe.Gateway
 	actor   ladder.Actor
+
+	srtp       string // egress.srtp: passthrough (or ""), required, never
+	asymmetric bool   // RTP goes to the address in its SDP, not to the source of its RTP
 }
 
 // manner is what of a trunk decides which headers of its requests pass: thousands
