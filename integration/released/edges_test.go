@@ -51,6 +51,15 @@ func TestEdgesGoOn(t *testing.T) {
 				t.Errorf("cutoverctl %s: %s", strings.Join(command, " "), what)
 			}
 		}
+		if text, err := os.ReadFile(filepath.Join(dir, "details.json")); err == nil { // c9ddec5 had no details or backups
+			for command, then := range decoded[map[string]any](t, text) {
+				now := decoded[any](t, []byte(does(append(strings.Fields(command), "--json")...)))
+				for _, what := range changed("", then, now) {
+					t.Errorf("cutoverctl %s: %s", command, what)
+				}
+			}
+			does("restore", filepath.Join(lab.Root(), "integration", "released", dir, "fleet.backup"), "--dry-run")
+		}
 		does("journal", "verify")
 		for number, side := range map[string]string{"+12025550101": "legacy", "+12025550103": "speakops"} {
 			if out := does("explain", number); !strings.Contains(out, "route "+side) {
@@ -123,6 +132,9 @@ func changed(at string, then, now any) (all []string) {
 	case map[string]any:
 		now, _ := now.(map[string]any)
 		for name, value := range then {
+			if name == "next" || name == "void" { // advice for operators: it depends on the date and may be reworded
+				continue
+			}
 			all = append(all, changed(at+"."+name, value, now[name])...)
 		}
 	case []any:

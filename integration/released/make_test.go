@@ -4,16 +4,21 @@ package released
 
 import (
 	"context"
+	"encoding/json"
 	"flag"
 	"fmt"
+	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/integration/carriersim"
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
 
@@ -92,6 +97,8 @@ func TestMakeRelease(t *testing.T) {
 		does(anna, "arm", "c-"+name, "--yes")
 	}
 
+	addDetails(t, benches[:], does)
+
 	call := func(number, gateway string, hold time.Duration) *lab.Sipp {
 		first.Gateway(gateway, "uas_answered", 0)
 		return first.Call("uac_answered", number, gateway, "-d", fmt.Sprint(hold.Milliseconds()))
@@ -105,10 +112,23 @@ func TestMakeRelease(t *testing.T) {
 	answer, _, _ = strings.Cut(answer, "\n\n")
 	store("answer.sip", []byte("SIP/2.0 200 OK\n"+answer+"\n"))
 	lab.Until(t, time.Minute, "the flip", func() bool { return strings.Contains(does(anna, "cutovers", "c-flipped", "--json"), `"flipped"`) })
+	lab.Until(t, time.Minute, "the order to record the flip", func() bool {
+		return strings.Contains(does(anna, "orders", "show", "o-flipped", "--json"), `"activating"`)
+	})
 	edges[0].Decisions(4)
 
 	store("cutovers.json", []byte(does(anna, "cutovers", "--json")))
 	store("orders.json", []byte(does(anna, "orders", "list", "--json")))
+	details := map[string]json.RawMessage{}
+	for _, command := range []string{"orders show o-armed", "orders show o-carrier", "notes c-armed", "numbers get +12025550100"} {
+		details[command] = json.RawMessage(does(anna, append(strings.Fields(command), "--json")...))
+	}
+	text, err := json.MarshalIndent(details, "", "  ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	store("details.json", text)
+	does(anna, "backup", filepath.Join(dir, "fleet.backup"))
 	numbers("export", filepath.Join(dir, "export.csv"))
 	for i, e := range edges {
 		e.Signal(syscall.SIGTERM)
@@ -134,6 +154,39 @@ func TestMakeRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	store("redis.rdb", dump)
+}
+
+// addDetails stores what an order can carry besides its file: a carrier's data, a
+// comment, a document and a delivered customer message. It also adds a cutover note and
+// a future override.
+func addDetails(t *testing.T, benches []*lab.Lab, does func(who string, args ...string) string) {
+	serve := func(port string, h http.Handler) {
+		for _, l := range benches {
+			listener, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", l.Port(port)))
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { listener.Close() })
+			go http.Serve(listener, h)
+		}
+	}
+	carrier := carriersim.New("telnyx", "secret")
+	carrier.Set(carriersim.Order{
+		ID: "f1486bae", Status: "submitted", Losing: "North Telecom", Customer: "acme", Updated: time.Now(),
+		Numbers: []carriersim.Number{{Number: "+12025550100", Status: "Pending"}},
+	})
+	serve("5081", carrier)
+	var messages atomic.Int32
+	serve("5071", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { messages.Add(1) }))
+
+	does(anna, "orders", "import", "telnyx:f1486bae", "--order", "o-carrier")
+	does(anna, "orders", "comment", "o-armed", "Call Ann before the FOC date.")
+	does(anna, "orders", "document", "o-armed", "loa", "https://files.example.com/loa.pdf")
+	does(anna, "orders", "contact", "o-armed", "ann@example.com", "--name", "Ann Lee")
+	does(anna, "notes", "c-armed", "The second line is a fax.")
+	does(anna, "numbers", "set", "+12025550100", "override=block", "override_reason=fraud",
+		"override_from=2098-01-01T00:00:00Z", "override_until=2099-01-01T00:00:00Z")
+	lab.Until(t, time.Minute, "a customer message", func() bool { return messages.Load() > 0 })
 }
 
 var listed = regexp.MustCompile(`(?m)^  ([a-z][a-z-]*(?: [a-z][a-z-]*)?)(?:  |$)`)

@@ -61,7 +61,7 @@ func flagsOf(t testing.TB, bins []string, command ...string) (flags []string) {
 	return flags
 }
 
-var absent = regexp.MustCompile(`cannot be read: |cannot read the secret: |environment variable .* is not set`)
+var absent = regexp.MustCompile(`cannot be read: |cannot read the secret: |environment variable .* is not set|has no credentials`)
 
 // Every configuration key is still taken, with values that were good. The files and
 // variables that they name are not there.

@@ -1,0 +1,60 @@
+# Every key that edge.example.yaml leaves to a comment.
+edge: { id: edge-1 }
+sip:
+  listen:
+    - { transport: udp, address: "192.0.2.1:5060" }
+    - { transport: tls, address: "192.0.2.1:5061", cert: /good.crt, key: "file:/good.key" }
+redis:
+  mode: sentinel
+  addresses: [ "127.0.0.1:26379", "sentinel-b.example.net:26379" ]
+  sentinel_master: numbers
+  sentinel_username: sentinel
+  sentinel_password: "file:/sentinel.password"
+  tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: redis.example.net }
+trunks:
+  - id: anchored
+    sources: [ "198.51.100.0/24" ]
+    media: anchor
+    nat: true
+    hide: true
+    tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sbc.example.net }
+    trust: { test_override: true }
+  - id: roaming
+    sources: [ "203.0.113.64/26" ]
+    digest: { username: roaming, password: "${PASSWORD}", realm: example.net }
+routes:
+  - id: legacy-main
+    authority: legacy
+    target: pstn_same_tn
+    media: anchor
+    listener: tls-5061
+    failover_after_progress: announcement
+    rescue: { cps: 0.5, burst: 2, on: [ 404, 480 ] }
+    gateways:
+      - id: lg1
+        uri: "sips:gw.example.net"
+        egress: { trace: true, tls: { cert: /good.crt, key: "file:/good.key", server_name: gw.example.net } }
+  - { id: testlines, authority: speakops, builtin: testline }
+defaults: { legacy: legacy-main, speakops: testlines }
+cutover: { lead: 3s, guard: 1s, init: auto, prepare_timeout: 5s, settle_grace: 24h, require_second_person: false, test_trunk: anchored,
+           test_carrier: { name: acme, uri: "sip:sip.carrier.example;transport=tls", username: acme, password: "file:/webhook.secret", callers: [ "+12025550199" ],
+                           tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sip.carrier.example } },
+           webhooks: [ { url: "https://ops.example.com/hook", secret: "file:/webhook.secret" } ] }
+carriers:
+  listen: "0.0.0.0:8443"
+  tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt }
+  poll: 10m
+  accounts: [ { name: kazoo, type: other, url: "https://kazoo.example.net/v2", token: "file:/webhook.secret", path: "port_requests/{id}",
+                fields: { status: data.port_state, numbers: data.numbers.e164 }, webhook: { key: "file:/webhook.secret", username: kazoo, url: "https://edge.example.net/hook" } },
+              { name: sandbox, type: telnyx, url: "https://porting.example.net/v2", account: "9900000", token: "file:/webhook.secret", provider: telnyx,
+                zone: America/Chicago, states: { on-hold: exception } },
+              { name: telnyx, portal: "https://portal.example.net/#/orders/{id}", username: api, password: "file:/webhook.secret" } ]
+customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt } }
+limits: { shared: true, blocked_callers: [ "+12025550199", "+675*" ] }
+admin: { listen: "192.0.2.1:8080", tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt }, insecure: true, oidc: { issuer: "https://id.example.net", client_id: sipedge, client_secret: "file:/sentinel.password" },
+         tokens: [ { name: anna, role: viewer, oidc: "248289761001" } ] }
+media: { address: "203.0.113.10", address6: "2001:db8::10", bind: "10.0.0.5", ports: 20000-29999, inactivity: 60s, on_inactivity: hangup, drain_timeout: 4h, realtime: true }
+telemetry: { otlp: { endpoint: "localhost:4317", sample: 0.5 }, hep: { address: "homer.example.net:9060", password: "file:/sentinel.password" } }
+records: { redis_stream: true }
+profiles: [ { name: telnyx, headers: { strip_untrusted: [ "X-*" ], strip_gateway: [ X-A ], strip_upstream: [ Server ] },
+              outcomes: { busy: { reason: "Busy, sorry" } } } ]
