@@ -83,7 +83,9 @@ func (o *operations) edit(ctx context.Context, who, what string, id cutover.ID, 
 }
 
 // maybePassed counts the steps whose instant may have come already; these are never changed.
-func (o *operations) maybePassed(c *cutover.Cutover, now time.Time) int {
+func (o *operations) maybePassed(c *cutover.Cutover, now time.Time) int { return maybePassed(c, now) }
+
+func maybePassed(c *cutover.Cutover, now time.Time) int {
 	n := 0
 	for n < len(c.Turns) && !c.Turns[n].At.After(now) {
 		n++

@@ -80,6 +80,8 @@ type edit func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error
 // proposer puts revisions before the fleet and waits for its answer.
 type proposer struct{ *state }
 
+func newProposer(s *state) *proposer { return &proposer{s} }
+
 type nameKey struct{}
 
 // Named says which id the next revision asked for with this context is to have:
