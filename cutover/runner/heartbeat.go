@@ -42,6 +42,10 @@ type Beat struct {
 	// committed last; nil when another's did.
 	Spread *Spread `json:"spread,omitempty"`
 
+	// Indexes is true if the edge updates the document index when it writes a document.
+	// Earlier releases do not, so the other edges scan for their writes.
+	Indexes bool `json:"indexes_documents,omitempty"`
+
 	// From other rooms.
 	Version  string           `json:"version,omitempty"`
 	Admin    string           `json:"admin,omitempty"` // where its API listens
@@ -137,7 +141,7 @@ func (h *heartbeat) Beat() Beat {
 	c, pair := h.opts.Clock.Status(), h.Pair()
 	b := Beat{
 		Edge: h.Self(), At: h.opts.Clock.Now().Mid().UTC(), Generation: *h.promised.Load(), ClockError: c.Error, ClockOffset: c.Offset, ClockShown: c.Shown,
-		Trip: h.pace.slowest(), Fsync: h.storage.fsync.slowest(),
+		Trip: h.pace.slowest(), Fsync: h.storage.fsync.slowest(), Indexes: true,
 	}
 	b.Serving, b.Why = h.Serves()
 	b.Spread = h.spread.Load()
