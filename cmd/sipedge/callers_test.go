@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
@@ -36,9 +37,9 @@ func TestCheckNamesUnknownCallers(t *testing.T) {
 		{Source: "192.0.2.78", Count: 1, Last: time.Now().Add(-25 * time.Hour), Profile: "generic", Trunk: "of yesterday"},
 	}
 	synctest.Test(t, func(t *testing.T) {
-		ctx, stop := context.WithTimeout(t.Context(), callersEvery+time.Second)
+		ctx, stop := context.WithTimeout(t.Context(), server.UnknownSourcesInterval+time.Second)
 		defer stop()
-		if err := keepCallers(ctx, cfg, edge, slog.New(slog.DiscardHandler)); err != nil {
+		if err := server.SaveUnknownSources(ctx, cfg, edge, slog.New(slog.DiscardHandler)); err != nil {
 			t.Error(err)
 		}
 	})

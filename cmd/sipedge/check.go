@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/configs"
 )
 
@@ -29,7 +30,7 @@ func (c *checkCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	more, unfit := around(ctx, edge)
-	more = append(more, callersLeftOut(edge, time.Now())...)
+	more = append(more, server.UnknownSourceWarnings(edge, time.Now())...)
 	for _, w := range more {
 		fmt.Fprintf(s.Err, "%s: warning: %s\n", c.Config, w)
 	}

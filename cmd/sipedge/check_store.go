@@ -10,6 +10,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/logging"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/cutover/clock"
 	"github.com/speakops/sipedge/cutover/ledger"
@@ -34,7 +35,7 @@ func around(ctx context.Context, cfg *configs.Edge) (warnings []string, err erro
 	if err != nil {
 		return warnings, badConfig{err}
 	}
-	rdb := redis.NewUniversalClient(patient(options))
+	rdb := redis.NewUniversalClient(server.WithBulkTimeouts(options))
 	defer rdb.Close()
 	if err := feed.Reach(ctx, rdb, reachWithin); err != nil {
 		var said redis.Error
@@ -91,7 +92,7 @@ func writes(ctx context.Context, cfg *configs.Edge) error {
 	if err != nil || !own {
 		return err
 	}
-	rdb := redis.NewUniversalClient(patient(options))
+	rdb := redis.NewUniversalClient(server.WithBulkTimeouts(options))
 	defer rdb.Close()
 	if err := feed.Reach(ctx, rdb, reachWithin); err != nil {
 		return fmt.Errorf("redis.writer: %w", err)

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/speakops/sipedge/cmd/sipedge/internal/demo"
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge"
 	"github.com/speakops/sipedge/sipedge/admin/client"
@@ -42,11 +43,11 @@ func (v *show) run(ctx context.Context) error {
 			return err
 		}
 		ready[i] = make(chan struct{})
-		h := hooks{fleeting: true, console: func(invite func(string) string) {
+		o := server.Options{Log: v.log, Version: readVersion(), Ephemeral: true, OnConsole: func(invite func(string) string) {
 			if i == 0 {
 				v.invite = invite
 			}
-		}, cdrs: v.board, ready: func(*sipedge.Edge) { close(ready[i]) }, onCall: func(c sipedge.CallLine) {
+		}, CDRs: v.board, OnReady: func(*sipedge.Edge) { close(ready[i]) }, OnCall: func(c sipedge.CallLine) {
 			v.board.Decided(site.ID, c)
 			if v.traffic != nil {
 				v.traffic.Decided(site.ID, c)
@@ -57,7 +58,7 @@ func (v *show) run(ctx context.Context) error {
 			if i > 0 && !came(ctx, ready[0]) {
 				return nil
 			}
-			return v.bound(serve(ctx, cfg, v.log, h))
+			return v.bound(server.Run(ctx, cfg, o))
 		})
 	}
 	g.Go(func() error {

@@ -19,6 +19,7 @@ import (
 	"github.com/alecthomas/kong"
 	kongcompletion "github.com/jotaen/kong-completion"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/sipedge/testcall"
 )
 
@@ -122,7 +123,7 @@ func report(err error, to io.Writer) int {
 	switch {
 	case err == nil:
 		return exitOK
-	case errors.As(err, &bad):
+	case errors.As(err, &bad), errors.As(err, new(server.ConfigError)):
 		fmt.Fprintln(to, err)
 		return exitConfig
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/logging"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
 	"github.com/speakops/sipedge/routing/feed"
 )
 
@@ -59,7 +60,7 @@ func (c *RedisFlags) store(s streams) (*redis.UniversalOptions, string, time.Dur
 	if err == nil && !own {
 		o, err = edge.Redis.Options()
 	}
-	return patient(o), edge.Redis.Prefix, edge.Cutover.Lead, err
+	return server.WithBulkTimeouts(o), edge.Redis.Prefix, edge.Cutover.Lead, err
 }
 
 // badAddress says nothing of what --redis held: a password may be in it.
@@ -71,20 +72,11 @@ func redisAt(address string) (*redis.UniversalOptions, error) {
 		if _, _, err := net.SplitHostPort(address); err != nil {
 			return nil, badAddress
 		}
-		return patient(&redis.UniversalOptions{Addrs: []string{address}}), nil
+		return server.WithBulkTimeouts(&redis.UniversalOptions{Addrs: []string{address}}), nil
 	}
 	o, err := redis.ParseURL(address)
 	if err != nil {
 		return nil, badAddress
 	}
-	return patient(&redis.UniversalOptions{Addrs: []string{o.Addr}, Username: o.Username, Password: o.Password, DB: o.DB, TLSConfig: o.TLSConfig}), nil
-}
-
-// patient lets a busy store take its time over a pipeline, and a dead one be
-// found out at once.
-func patient(o *redis.UniversalOptions) *redis.UniversalOptions {
-	if o != nil {
-		o.ReadTimeout, o.DialTimeout, o.DialerRetries = 15*time.Second, 3*time.Second, 1
-	}
-	return o
+	return server.WithBulkTimeouts(&redis.UniversalOptions{Addrs: []string{o.Addr}, Username: o.Username, Password: o.Password, DB: o.DB, TLSConfig: o.TLSConfig}), nil
 }

@@ -42,9 +42,9 @@ var onCallPath = map[string]string{
 	"./cutover/clock":          "Now",
 
 	// Of a call to a number that changes hands.
-	"./sipedge/internal/origin":           "Of",
-	"./cmd/sipedge/internal/ingress":      "Add",
-	"./cmd/sipedge/internal/cutovercalls": "Call",
+	"./sipedge/internal/origin":                   "Of",
+	"./cmd/sipedge/internal/traffic/ingress":      "Add",
+	"./cmd/sipedge/internal/traffic/cutovercalls": "Call",
 }
 
 // figure is one benchmark's.
