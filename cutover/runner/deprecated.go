@@ -27,7 +27,7 @@ func (o *operations) Arm(ctx context.Context, who string, id cutover.ID, list cu
 // Deprecated: use [Runner.Turn], which also names the side that gets the numbers.
 func (o *operations) Move(ctx context.Context, who string, id cutover.ID, at time.Time) (*Change, error) {
 	return o.edit(ctx, who, "move", id, func(c *cutover.Cutover, now time.Time) error {
-		i := o.maybePassed(c, now)
+		i := maybePassed(c, now)
 		switch {
 		case i == len(c.Turns) && i > 0:
 			return fmt.Errorf("the last step of cutover %s is behind, at %s; it can only be rolled back", id, c.Last().UTC().Format(time.RFC3339Nano))
@@ -54,7 +54,7 @@ func (o *operations) Flip(ctx context.Context, who string, id cutover.ID) (*Chan
 // Deprecated: use [Runner.Turn] with the side that had the numbers before.
 func (o *operations) Rollback(ctx context.Context, who string, id cutover.ID) (*Change, error) {
 	return o.edit(ctx, who, "rollback", id, func(c *cutover.Cutover, now time.Time) error {
-		i := o.maybePassed(c, now)
+		i := maybePassed(c, now)
 		if i == 0 {
 			return fmt.Errorf("cutover %s has not happened; cancel it instead", id)
 		}

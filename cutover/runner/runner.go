@@ -96,7 +96,7 @@ func assemble(o Options) *Runner {
 	s.view.Store(&View{})
 	seen := &observer{state: s}
 	return &Runner{
-		state: s, driver: &driver{state: s, observer: seen}, operations: &operations{&proposer{s}}, heartbeat: &heartbeat{state: s},
+		state: s, driver: &driver{state: s, observer: seen}, operations: &operations{newProposer(s)}, heartbeat: &heartbeat{state: s},
 		observer: seen, notifier: &notifier{state: s, receivers: make(chan []Webhook)},
 	}
 }
