@@ -55,8 +55,8 @@ var loud = map[string]string{
 }
 
 // What a quiet package may import all the same: where a large table lies in memory
-// changes no answer.
-var excused = map[string]string{"routing": "golang.org/x/sys/unix"}
+// changes no answer, and the HTML tokenizer opens no socket.
+var excused = map[string]string{"routing": "golang.org/x/sys/unix", "routing/internal/sheet": "golang.org/x/net/html"}
 
 // Prefixes of modules with the same trouble.
 var loudModules = map[string]string{
