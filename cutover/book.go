@@ -15,6 +15,7 @@ type Book struct {
 	Pair   Pair
 	live   index
 	say    []routing.Schedule // by the value in live
+	names  [][2]ID            // by the value in live: the committed and the prepared cutover
 	floors *Floors
 }
 
@@ -62,23 +63,19 @@ func (b *Book) enter(c *Cutover, group [2]ID, groups map[[2]ID]uint16, lists Lis
 	if !here || l.Len() != c.Count {
 		return fmt.Errorf("cutover %s: list %.12s of %d numbers is not here", c.ID, c.List, c.Count)
 	}
-	names := make([][2]ID, len(groups), len(groups)+1)
-	for name, at := range groups {
-		names[at] = name
-	}
 	place := func(name [2]ID) uint16 {
 		at, known := groups[name]
 		if !known {
 			at = uint16(len(groups))
 			groups[name] = at
-			names = append(names, name)
+			b.names = append(b.names, name)
 		}
 		return at
 	}
 	for n := range l.All {
 		mine := group
 		if at, known := b.live.get(n); known {
-			if mine = names[at]; group[1] != "" {
+			if mine = b.names[at]; group[1] != "" {
 				mine[1] = group[1]
 			}
 		}
@@ -134,6 +131,19 @@ func (b *Book) Schedule(n routing.PublicNumber) (routing.Schedule, bool) {
 	}
 	s.Floor.Authority, s.Floor.Settled = b.floors.Get(n)
 	return s, live || s.Floor.Settled
+}
+
+// Cutover returns the committed cutover that contains n.
+func (b *Book) Cutover(n routing.PublicNumber) (ID, bool) {
+	if b == nil {
+		return "", false
+	}
+	at, live := b.live.get(n)
+	if !live {
+		return "", false
+	}
+	id := b.names[at][0]
+	return id, id != ""
 }
 
 // Floors are the settled cutovers of an edge, ready for lookups. nil has none.

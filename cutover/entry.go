@@ -166,7 +166,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 	case KindStanding:
 		e.Pair.Committed = entry.Revision
 	case KindFloor:
-		e.Floors = append(slices.Clip(e.Floors), *entry.Floor)
+		e.Floors = append(e.Floors, *entry.Floor) // only Replay gets here, and it owns the slice
 	case KindForgone:
 		e.Aborted = with(e.Aborted, entry.ID, entry.Number)
 	case KindPrepared:

@@ -2,6 +2,7 @@ package cutover
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 	"time"
 
@@ -132,7 +133,10 @@ func (r *Revision) Cutover(id ID) *Cutover {
 	if r == nil {
 		return nil
 	}
-	for i := range r.Schedule {
+	if i := sort.Search(len(r.Schedule), func(i int) bool { return r.Schedule[i].ID >= id }); i < len(r.Schedule) && r.Schedule[i].ID == id {
+		return &r.Schedule[i]
+	}
+	for i := range r.Schedule { // a schedule that is being built may not be sorted yet
 		if r.Schedule[i].ID == id {
 			return &r.Schedule[i]
 		}

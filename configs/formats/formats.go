@@ -12,6 +12,7 @@ const (
 	Backup         = 1          // what `cutoverctl backup` writes
 	CallJournal    = "sipedgJ1" // head of the file with calls that are up
 	CutoverJournal = "cutjrnl1" // head of the file with revisions of cutovers
+	Revision       = 2          // an entry of that file; version 2 holds changes to a large schedule, and a clean stop leaves none
 	Dialog         = 2          // an entry of the journal of calls; version 1 is still read
 	DialogMedia    = Dialog + 1 // the same with media
 	DialogCallKey  = Dialog + 2 // the same with the provider's key of the call
@@ -30,6 +31,7 @@ func OfEdge() []Format {
 	return []Format{
 		one("number snapshots", "DATA_DIR/numbers/", Numbers),
 		one("cutover journal", "DATA_DIR/cutover/", last(CutoverJournal)),
+		{"revisions in it", "DATA_DIR/cutover/", [2]int{1, Revision}, [2]int{1, Revision}},
 		one("call journal", "DATA_DIR/journal/", last(CallJournal)),
 		{"calls in it", "DATA_DIR/journal/", [2]int{1, DialogCallKey}, [2]int{Dialog, DialogCallKey}},
 		one("store clock", "DATA_DIR/clock.json", Clock),

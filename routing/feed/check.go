@@ -76,7 +76,7 @@ func (f *Feed) checkSome(ctx context.Context, src *source) error {
 		f.counts.checked.Add(1)
 		if err != nil {
 			f.unreadableRecord(err)
-		} else if revision, differs := f.differs(of[i].number, r); differs && len(c.suspects) < f.opts.Check {
+		} else if revision, differs := f.differs(of[i].number, r); differs && len(c.suspects) < f.checkSize() {
 			// The time is taken after the record was read: the streams must be read later than
 			// whatever is in the record was written.
 			c.suspects = append(c.suspects, suspect{of[i], revision, time.Now()})
@@ -99,7 +99,7 @@ func (f *Feed) listed(ctx context.Context, src *source) (of []found, err error) 
 		mu.Lock()
 		cursor := c.cursors[name]
 		mu.Unlock()
-		names, next, err := m.Scan(ctx, cursor, f.keys.pattern(-1), int64(f.opts.Check)).Result()
+		names, next, err := m.Scan(ctx, cursor, f.keys.pattern(-1), int64(f.checkSize())).Result()
 		mu.Lock()
 		defer mu.Unlock()
 		if err != nil {
@@ -124,7 +124,7 @@ func (f *Feed) held() (of []found) {
 	if c.next == nil {
 		c.next, c.stop = iter.Pull(iter.Seq[routing.Number](f.table.Range))
 	}
-	for len(of) < f.opts.Check {
+	for len(of) < f.checkSize() {
 		n, ok := c.next()
 		if !ok {
 			c.stop()

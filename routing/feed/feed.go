@@ -23,7 +23,7 @@ type Options struct {
 	Poll      time.Duration      // how often the partitions' meta is compared; default 1 s
 	Patience  time.Duration      // for an answer beyond Block before the connection counts as dead; default 1 s
 	MaxPause  time.Duration      // longest pause between attempts to reach the store; default 5 s
-	Check     int                // records compared with the store at every Poll, whatever its digests say; default 500
+	Check     int                // records compared with the store at every Poll, whatever its digests say; default 8 to 500, by the size of the table
 
 	// TombstoneFor is how long the table remembers a deletion; at least as long as
 	// the store does, and by default two days longer than its 30.
@@ -47,15 +47,24 @@ func (o *Options) defaults() {
 	orElse(&o.MaxPause, 5*time.Second)
 	orElse(&o.SnapshotEvery, 30*time.Second)
 	orElse(&o.TombstoneFor, 32*24*time.Hour)
-	if o.Check <= 0 {
-		o.Check = 500
-	}
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
 	if o.Clock == nil {
 		o.Clock = time.Now
 	}
+}
+
+// checkPolls is the number of polls in which the background check should cover the table once.
+const checkPolls = 20_000
+
+// checkSize returns how many records the background check compares at each poll. Every record
+// costs one command, so a small table is checked slowly.
+func (f *Feed) checkSize() int {
+	if f.opts.Check > 0 {
+		return f.opts.Check
+	}
+	return min(max(f.table.Len()/checkPolls, 8), 500)
 }
 
 // Feed follows the store into a table. Follow does the work; everything else may
