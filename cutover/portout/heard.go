@@ -15,6 +15,8 @@ const (
 	Kept   Standing = "kept"   // refused, or withdrawn
 	Going  Standing = "going"  // released, by somebody's word or by silence
 	Gone   Standing = "gone"   // the numbers are with the other carrier
+	// Unknown is a status that this version cannot interpret. The request keeps its state.
+	Unknown Standing = "unknown"
 )
 
 // Heard brings a request to where its carrier has it. changed is false when it stands there
@@ -24,7 +26,7 @@ func (r Request) Heard(at Standing, now time.Time) (next Request, changed, surpr
 	a := r.Answer
 	agreed := a != nil && a.Release == release
 	switch {
-	case at == Wanted, !r.Gone.IsZero():
+	case at == Wanted, at == Unknown, !r.Gone.IsZero():
 		return r, false, false
 	case agreed && a.Told.IsZero(): // it has the answer, and this program could not write that down
 		r = r.Told(now, false)
@@ -39,4 +41,17 @@ func (r Request) Heard(at Standing, now time.Time) (next Request, changed, surpr
 		r.Gone, r.Owed, changed = now.UTC(), true, true
 	}
 	return r, changed, surprise
+}
+
+// Reopen withdraws a refusal that the carrier has overruled: the request is waiting for an answer
+// again in a list that was requested after the carrier had the refusal. Without a new answer the
+// numbers leave.
+func (r Request) Reopen(at Standing, listed time.Time) (next Request, reopened bool) {
+	a := r.Answer
+	if at != Wanted || r.Calls || !r.Gone.IsZero() || a == nil || a.Release || a.Told.IsZero() || !listed.After(a.Told) {
+		return r, false
+	}
+	r = r.NotTaken("it returned the refusal to pending")
+	r.Owed = true
+	return r, true
 }

@@ -31,6 +31,8 @@ type Request struct {
 	Gone time.Time `json:"gone,omitzero"`
 	// Calls says that the carrier calls for the answer, again and again until Until.
 	Calls bool `json:"calls,omitempty"`
+	// Review is what the gaining carrier submitted, compared with the customer's record.
+	Review *Review `json:"review,omitempty"`
 }
 
 // Word is what somebody has said, and when.

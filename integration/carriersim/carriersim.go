@@ -4,6 +4,7 @@
 package carriersim
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -31,7 +32,14 @@ type Order struct {
 	Parent   string   // what the orders share that one submission was split into (telnyx)
 	Created  time.Time
 	Texts    string // how far messaging is, in the carrier's words; "": it does not move
+
+	Unbound     bool   // the numbers have no SIP connection; otherwise they have Connection
+	E911        string // Telnyx: the ID of the emergency address; Sinch: its street
+	DefaultTime bool   // Sinch: the order leaves its time to the project's default, 14:00 Pacific
 }
+
+// Connection is the ID of the SIP connection that orders are bound to.
+const Connection = "317771"
 
 // Fault is why an order does not go on.
 type Fault struct{ Code, Text string }
@@ -49,15 +57,18 @@ type Carrier struct {
 	asked  int
 	busy   []Busy
 
-	changed  []string               // what it was asked to do
-	jobs     map[string][]time.Time // when it was asked to activate each order
-	declines string                 // why it does nothing of it
+	changed  []string             // what it was asked to do
+	jobs     map[string]time.Time // when it was asked to activate each order
+	declines string               // why it does nothing of it
 
 	watch func(step string) // hears of every request before and after it is carried out
 
 	portOuts []PortOut
 	listed   int // how often it was asked for them
 	lines    map[string]Line
+
+	tokens, revoked int // serial numbers of the last OAuth token issued and revoked
+	webhook         string
 }
 
 // Busy is an answer that a carrier gives instead of the right one.
@@ -98,7 +109,7 @@ func (c *Carrier) Watch(hears func(step string)) {
 
 // beside says that a request is about something that lies beside one order.
 func beside(path string) bool {
-	return slices.ContainsFunc([]string{"/comments", "/notes", "/activation_jobs", "/porting_orders"}, func(end string) bool { return strings.HasSuffix(path, end) })
+	return slices.ContainsFunc([]string{"/comments", "/notes", "/activation_jobs", "/porting_orders", "/activationStatus", "/configuration"}, func(end string) bool { return strings.HasSuffix(path, end) })
 }
 
 // Asked is how often the carrier was asked for an order.
@@ -113,6 +124,26 @@ func (c *Carrier) get(id string) (Order, bool) {
 	defer c.mu.Unlock()
 	o, ok := c.orders[id]
 	return o, ok
+}
+
+// list returns all orders, sorted by ID.
+func (c *Carrier) list() []Order {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.SortedFunc(maps.Values(c.orders), func(a, b Order) int { return strings.Compare(a.ID, b.ID) })
+}
+
+// SetWebhook sets the URL that the carrier shows in its webhook settings.
+func (c *Carrier) SetWebhook(url string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.webhook = url
+}
+
+func (c *Carrier) webhookURL() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.webhook
 }
 
 // ServeHTTP implements http.Handler.
@@ -134,15 +165,16 @@ func (c *Carrier) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		watch("before " + r.Method + " " + r.URL.Path)
 		defer watch("after " + r.Method + " " + r.URL.Path)
 	}
-	_, password, basic := r.BasicAuth()
-	token := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
+	w.Header().Set("Content-Type", "application/json")
 	switch {
 	case busy != nil:
 		if busy.RetryAfter != "" {
 			w.Header().Set("Retry-After", busy.RetryAfter)
 		}
 		http.Error(w, "busy", busy.Status)
-	case c.Key != token && (!basic || c.Key != password):
+	case strings.HasSuffix(r.URL.Path, "/oauth2/token"):
+		c.issueToken(w, r)
+	case !c.authorized(r):
 		http.Error(w, "unauthorized", http.StatusUnauthorized)
 	case c.portable(w, r):
 	case r.Method != http.MethodGet:

@@ -2,6 +2,8 @@ package carriersim
 
 import (
 	"encoding/json"
+	"encoding/xml"
+	"fmt"
 	"io"
 	"net/http"
 	"path"
@@ -32,56 +34,71 @@ func (c *Carrier) Changed() []string {
 //     portingorderactivationjob.go of team-telnyx/telnyx-go at 3972505b
 //   - Telnyx takes the answer to a port-out as PATCH /portouts/{id}/{status}:
 //     https://developers.telnyx.com/docs/numbers/porting/port-out-quickstart
-//   - Bandwidth activates toll-free numbers by activationStatus:
-//     https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone-portins/tollFreeAutomationPortIn
-//   - Sinch activates by POST activate with groupIds: skills/sinch-porting-api/SKILL.md of sinch/skills at 21872f59
+//   - Bandwidth activates by PUT activationStatus, at once if AutoActivationDate is in the past
+//   - Sinch activates by POST activate, with phoneNumberGroups or without a body
 //
 // Assumed, and not confirmed by a source:
 //
-//   - An empty ActivationStatus asks Bandwidth to activate at once.
-//   - Every carrier answers 202 to POST and 200 to other methods, with Telnyx's activation job as the body.
 //   - Every carrier declines with 422 and Telnyx's error 10015, and answers 400 to a body that it cannot read.
-//   - A second actions/activate makes a second job. Paths, dates and hours are not checked.
+//   - A second actions/activate succeeds. Dates and hours are not checked.
 func (c *Carrier) change(w http.ResponseWriter, r *http.Request) {
 	var body struct {
+		XMLName  xml.Name  `json:"-" xml:"ActivationStatus"`
+		Date     time.Time `json:"-" xml:"AutoActivationDate"`
 		Reason   string
-		Groups   []string `json:"groupIds"`
+		Code     int      `json:"rejection_code"`
+		Groups   []string `json:"phoneNumberGroups"`
 		Settings struct {
 			Type string `json:"activation_type"`
 		} `json:"activation_settings"`
 	}
-	text, err := io.ReadAll(io.LimitReader(r.Body, 1<<16))
-	if xml := c.Kind == "bandwidth"; err != nil || xml && string(text) != "<ActivationStatus></ActivationStatus>" || !xml && json.Unmarshal(text, &body) != nil {
+	var err error
+	if in := io.LimitReader(r.Body, 1<<16); c.Kind == "bandwidth" {
+		err = xml.NewDecoder(in).Decode(&body)
+	} else if r.ContentLength != 0 {
+		strict := json.NewDecoder(in)
+		strict.DisallowUnknownFields()
+		err = strict.Decode(&body)
+	}
+	if err != nil || c.Kind == "bandwidth" && body.Date.IsZero() || strings.HasSuffix(r.URL.Path, "/rejected-pending") && body.Code == 0 {
 		http.Error(w, "body", http.StatusBadRequest)
 		return
 	}
 	c.mu.Lock()
 	why := c.declines
 	if why == "" && r.Method == http.MethodPatch {
-		c.answerPortOut(r.URL.Path)
+		c.answerPortOut(r.URL.Path, body.Code)
 		_, id, _ := strings.Cut(r.URL.Path, "/porting_orders/")
 		if o, ok := c.orders[id]; ok {
 			o.Waits = body.Settings.Type == "on-demand"
 			c.orders[id] = o
 		}
 	}
-	if id, activates := strings.CutSuffix(r.URL.Path, "/actions/activate"); activates && why == "" {
+	id, activates := strings.CutSuffix(r.URL.Path, "/actions/activate")
+	if id = path.Base(id); activates && why == "" {
 		if c.jobs == nil {
-			c.jobs = map[string][]time.Time{}
+			c.jobs = map[string]time.Time{}
 		}
-		id = path.Base(id)
-		c.jobs[id] = append(c.jobs[id], time.Now())
+		c.jobs[id] = time.Now()
 	}
 	words := append([]string{r.Method, r.URL.Path, body.Reason, body.Settings.Type}, body.Groups...)
 	c.changed = append(c.changed, strings.Join(strings.Fields(strings.Join(words, " ")), " "))
 	c.mu.Unlock()
-	if why != "" {
+	switch o, isOrder := c.get(id); {
+	case why != "":
 		w.WriteHeader(http.StatusUnprocessableEntity)
 		answer(w, map[string]any{"errors": []any{map[string]any{"code": "10015", "title": "Bad Request", "detail": why}}})
-		return
-	}
-	if r.Method == http.MethodPost {
+	case c.Kind == "bandwidth":
+		w.Header().Set("Content-Type", "application/xml")
+		fmt.Fprintf(w, "<ActivationStatusResponse><ActivationStatus><AutoActivationDate>%s</AutoActivationDate></ActivationStatus></ActivationStatusResponse>", body.Date.Format(time.RFC3339))
+	case c.Kind == "sinch":
+		answer(w, map[string]any{"phoneNumberGroups": []any{}})
+	case activates:
 		w.WriteHeader(http.StatusAccepted)
+		answer(w, map[string]any{"data": c.activationJob(&o)})
+	case isOrder:
+		_, _ = w.Write(telnyxOrder(&o))
+	default:
+		answer(w, map[string]any{"data": map[string]any{"id": path.Base(path.Dir(r.URL.Path)), "record_type": "portout", "status": id}})
 	}
-	answer(w, map[string]any{"data": map[string]any{"id": "f1486bae-f067-460c-ad43-73a92848f902", "status": "created", "record_type": "porting_activation_job", "created_at": time.Now().UTC()}})
 }

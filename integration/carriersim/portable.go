@@ -56,7 +56,7 @@ func (c *Carrier) portable(w http.ResponseWriter, r *http.Request) bool {
 	case lookup:
 		answer(w, map[string]any{"data": map[string]any{"phone_number": one, "carrier": map[string]any{"name": l.Serves, "type": map[bool]string{true: "mobile", false: "fixed line"}[l.Mobile]}}})
 	case twilio:
-		answer(w, map[string]any{"phone_number": single, "portable": l.Blocked == "", "pin_and_account_number_required": l.Account, "not_portable_reason": l.Blocked,
+		answer(w, map[string]any{"phone_number": single, "portable": l.Blocked == "", "pin_and_account_number_required": l.Account, "not_portable_reason": orNull(l.Blocked),
 			"number_type": map[bool]string{true: "MOBILE", false: "LOCAL"}[l.Mobile], "country": "US"})
 	case c.Kind == "bandwidth":
 		c.lnpChecker(w, r)
@@ -103,7 +103,11 @@ func (c *Carrier) lnpChecker(w http.ResponseWriter, r *http.Request) {
 	}
 	var served, unserved, carriers strings.Builder
 	for _, n := range ask.Numbers {
-		l, to := c.lines["+1"+n], &served
+		if !strings.HasPrefix(n, "+") {
+			http.Error(w, "v2 takes numbers in E.164", http.StatusBadRequest)
+			return
+		}
+		l, to := c.lines[n], &served
 		if l.Blocked != "" {
 			to = &unserved
 		}

@@ -14,6 +14,9 @@ type PortOut struct {
 	Numbers  []string
 	Gaining  string
 	Inserted time.Time
+
+	Name, ZIP     string // of the customer, as the gaining carrier submitted them
+	RejectionCode int    // of the last rejection
 }
 
 // SetPortOut keeps a request, in place of the one with its ID.
@@ -21,6 +24,13 @@ func (c *Carrier) SetPortOut(p PortOut) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.portOuts = append(slices.DeleteFunc(c.portOuts, func(was PortOut) bool { return was.ID == p.ID }), p)
+}
+
+// PortOuts returns the requests as they stand.
+func (c *Carrier) PortOuts() []PortOut {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Clone(c.portOuts)
 }
 
 // Listed is how often the carrier was asked for port-outs.
@@ -46,6 +56,7 @@ func (c *Carrier) listPortOuts(w http.ResponseWriter, r *http.Request) {
 			continue
 		}
 		all = append(all, map[string]any{"id": p.ID, "record_type": "portout", "phone_numbers": p.Numbers, "carrier_name": p.Gaining, "current_carrier": "telnyx",
+			"end_user_name": p.Name, "zip": p.ZIP, "pon": "00000000", "lsr": []string{"https://example.com/files/lsr.pdf"},
 			"status": p.Status, "support_key": "PO_764725", "already_ported": false, "reason": nil, "inserted_at": p.Inserted.UTC().Format(time.RFC3339Nano)})
 	}
 	c.mu.Unlock()
@@ -54,12 +65,12 @@ func (c *Carrier) listPortOuts(w http.ResponseWriter, r *http.Request) {
 }
 
 // answerPortOut is what PATCH /portouts/{id}/{status} does to a request that is kept.
-func (c *Carrier) answerPortOut(path string) {
+func (c *Carrier) answerPortOut(path string, code int) {
 	_, rest, _ := strings.Cut(path, "/portouts/")
 	id, status, _ := strings.Cut(rest, "/")
 	for i := range c.portOuts {
 		if c.portOuts[i].ID == id {
-			c.portOuts[i].Status = status
+			c.portOuts[i].Status, c.portOuts[i].RejectionCode = status, code
 		}
 	}
 }

@@ -1,21 +1,25 @@
 package carriersim
 
 import (
+	"cmp"
 	"encoding/json"
-	"maps"
+	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
 
 // telnyx answers as https://developers.telnyx.com/api-reference/porting-orders/retrieve-a-porting-order
-// and .../list-all-porting-phone-numbers show it. An order with more than ten numbers does not
-// list them itself: that is an assumption, for the documentation names no bound.
+// and .../list-all-porting-phone-numbers show it. An order lists its first 50 numbers.
 func (c *Carrier) telnyx(w http.ResponseWriter, r *http.Request) {
-	w.Header().Set("Content-Type", "application/json")
+	if strings.Contains(r.URL.Path, "/portouts/rejections/") {
+		answer(w, map[string]any{"data": []any{
+			map[string]any{"code": 1001, "description": "Other", "reason_required": true},
+			map[string]any{"code": 1002, "description": "Invalid PIN", "reason_required": false},
+		}})
+		return
+	}
 	if strings.HasSuffix(r.URL.Path, "/portouts") {
 		c.listPortOuts(w, r)
 		return
@@ -28,20 +32,20 @@ func (c *Carrier) telnyx(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if strings.HasSuffix(r.URL.Path, "/porting_orders") {
-		all := c.submission(r.URL.Query().Get("filter[parent_support_key]"))
-		answer(w, map[string]any{"data": all, "meta": map[string]any{"total_pages": 1, "page_number": 1, "total_results": len(all)}})
+		c.telnyxList(w, r.URL.Query())
 		return
 	}
 	_, id, _ := strings.Cut(r.URL.Path, "/porting_orders/")
 	id, comments := strings.CutSuffix(id, "/comments")
-	if of, jobs := strings.CutSuffix(id, "/activation_jobs"); jobs {
-		answer(w, map[string]any{"data": c.activationJobs(of), "meta": map[string]any{"total_pages": 1, "page_number": 1}})
-		return
-	}
+	id, jobs := strings.CutSuffix(id, "/activation_jobs")
 	o, ok := c.get(id)
 	if !ok {
 		w.WriteHeader(http.StatusNotFound)
 		answer(w, map[string]any{"errors": []any{map[string]any{"code": "10005", "title": "Resource not found"}}})
+		return
+	}
+	if jobs {
+		answer(w, map[string]any{"data": []any{c.activationJob(&o)}, "meta": map[string]any{"total_pages": 1, "page_number": 1}})
 		return
 	}
 	if comments {
@@ -51,30 +55,40 @@ func (c *Carrier) telnyx(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(telnyxOrder(&o))
 }
 
-// submission is the orders with a parent_support_key, as
-// https://developers.telnyx.com/api-reference/porting-orders/list-all-porting-orders shows them.
-func (c *Carrier) submission(parent string) []map[string]any {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+// telnyxList follows https://developers.telnyx.com/api-reference/porting-orders/list-all-porting-orders.
+func (c *Carrier) telnyxList(w http.ResponseWriter, query url.Values) {
 	all := []map[string]any{}
-	for _, id := range slices.Sorted(maps.Keys(c.orders)) {
-		if o := c.orders[id]; parent != "" && o.Parent == parent {
-			all = append(all, map[string]any{"id": id, "record_type": "porting_order", "parent_support_key": parent, "status": map[string]any{"value": o.Status}})
+	parent := query.Get("filter[parent_support_key]")
+	for _, o := range c.list() {
+		if parent == "" || o.Parent == parent {
+			all = append(all, map[string]any{"id": o.ID, "record_type": "porting_order", "parent_support_key": orNull(o.Parent),
+				"status": map[string]any{"value": o.Status}, "webhook_url": orNull(c.webhookURL())})
 		}
 	}
-	return all
+	part, at, pages := page(all, query.Get("page[number]"), query.Get("page[size]"))
+	answer(w, map[string]any{"data": part, "meta": map[string]any{"total_pages": pages, "page_number": at, "total_results": len(all)}})
 }
 
-// activationJobs are as https://developers.telnyx.com/api-reference/porting-orders/list-all-porting-activation-jobs
-// shows them.
-func (c *Carrier) activationJobs(id string) []map[string]any {
+func orNull(s string) any {
+	if s == "" {
+		return nil
+	}
+	return s
+}
+
+// activationJob follows https://developers.telnyx.com/docs/numbers/porting/on-demand-activations: the
+// job is created with the FOC, set to the end of the window, and a request to activate moves activate_at.
+func (c *Carrier) activationJob(o *Order) map[string]any {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	all := []map[string]any{}
-	for _, at := range c.jobs[id] {
-		all = append(all, map[string]any{"id": "f1486bae-f067-460c-ad43-73a92848f902", "status": "created", "activation_type": "on-demand", "record_type": "porting_activation_job", "created_at": at.UTC()})
+	end := o.Due.Add(14 * time.Hour).UTC()
+	at, requested := c.jobs[o.ID]
+	if !requested {
+		at = end
 	}
-	return all
+	return map[string]any{"id": "f1486bae-f067-460c-ad43-73a92848f902", "status": "created", "record_type": "porting_activation_job",
+		"activation_type": map[bool]string{true: "on-demand", false: "scheduled"}[o.Waits], "created_at": "2026-02-01T10:07:15.527Z", "activate_at": at.UTC(),
+		"activation_windows": []any{map[string]any{"start_at": o.Due.UTC(), "end_at": end}}}
 }
 
 // telnyxComments are as https://developers.telnyx.com/api-reference/porting-orders/list-all-comments-of-a-porting-order
@@ -82,7 +96,7 @@ func (c *Carrier) activationJobs(id string) []map[string]any {
 func telnyxComments(o *Order) []map[string]any {
 	all := []map[string]any{}
 	for i, text := range o.Comments {
-		all = append(all, map[string]any{"id": "c" + strconv.Itoa(i), "body": text, "porting_order_id": o.ID, "user_type": "admin", "record_type": "comment", "created_at": "2026-02-02T10:00:00Z"})
+		all = append(all, map[string]any{"id": fmt.Sprintf("c0000000-0000-4000-8000-%012d", i), "body": text, "porting_order_id": o.ID, "user_type": "admin", "record_type": "porting_comment", "created_at": "2026-02-02T10:00:00Z"})
 	}
 	return all
 }
@@ -103,8 +117,10 @@ func telnyxOrder(o *Order) []byte {
 		details = append(details, map[string]any{"code": f.Code, "description": f.Text})
 	}
 	numbers := telnyxNumbers(o)
-	if len(numbers) > 10 {
-		numbers = nil
+	numbers = numbers[:min(len(numbers), 50)]
+	connection := Connection
+	if o.Unbound {
+		connection = ""
 	}
 	kind := map[bool]string{true: "partial", false: "full"}[o.Partial]
 	var due, parent any
@@ -125,10 +141,11 @@ func telnyxOrder(o *Order) []byte {
 			"status": map[string]any{"value": o.Status, "details": details}, "support_key": "sr_123abc", "parent_support_key": parent,
 			"porting_phone_numbers_count": len(o.Numbers), "phone_numbers": numbers, "phone_number_type": "local",
 			"old_service_provider_ocn": o.Losing, "documents": map[string]any{"loa": "64ffb720-04c7-455b-92d6-20fcca92e935", "invoice": nil},
-			"messaging":           map[string]any{"enable_messaging": o.Texts != "", "messaging_capable": true, "messaging_port_completed": o.Texts == "ported", "messaging_port_status": o.Texts},
-			"misc":                map[string]any{"type": kind, "remaining_numbers_action": nil, "new_billing_phone_number": nil},
-			"end_user":            map[string]any{"admin": map[string]any{"entity_name": "Acme Inc", "billing_phone_number": o.Billing, "pin_passcode": "1234"}, "location": map[string]any{"country_code": "US"}},
-			"activation_settings": map[string]any{"fast_port_eligible": o.OnDemand, "activation_type": map[bool]string{true: "on-demand", false: "scheduled"}[o.Waits], "foc_datetime_requested": due, "foc_datetime_actual": due, "activation_status": nil},
+			"messaging":                  map[string]any{"enable_messaging": o.Texts != "", "messaging_capable": true, "messaging_port_completed": o.Texts == "ported", "messaging_port_status": cmp.Or(o.Texts, "not_applicable")},
+			"phone_number_configuration": map[string]any{"connection_id": orNull(connection), "emergency_address_id": orNull(o.E911)},
+			"misc":                       map[string]any{"type": kind, "remaining_numbers_action": nil, "new_billing_phone_number": nil},
+			"end_user":                   map[string]any{"admin": map[string]any{"entity_name": "Acme Inc", "billing_phone_number": o.Billing, "pin_passcode": "1234"}, "location": map[string]any{"country_code": "US"}},
+			"activation_settings":        map[string]any{"fast_port_eligible": o.OnDemand, "activation_type": map[bool]string{true: "on-demand", false: "scheduled"}[o.Waits], "foc_datetime_requested": due, "foc_datetime_actual": due, "activation_status": nil},
 		},
 		"meta": map[string]any{"phone_numbers_url": "/v2/porting_phone_numbers?" + url.Values{"filter[porting_order_id]": {o.ID}}.Encode()},
 	})
@@ -137,7 +154,7 @@ func telnyxOrder(o *Order) []byte {
 func telnyxNumbers(o *Order) []map[string]any {
 	all := []map[string]any{}
 	for _, n := range o.Numbers {
-		all = append(all, map[string]any{"phone_number": strings.TrimPrefix(n.Number, "+"), "activation_status": n.Status, "phone_number_type": "local",
+		all = append(all, map[string]any{"phone_number": strings.TrimPrefix(n.Number, "+"), "activation_status": cmp.Or(n.Status, "New"), "phone_number_type": "local",
 			"porting_order_id": o.ID, "porting_order_status": o.Status, "portability_status": "confirmed", "record_type": "porting_phone_number"})
 	}
 	return all

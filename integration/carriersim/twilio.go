@@ -2,6 +2,7 @@ package carriersim
 
 import (
 	"net/http"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -9,7 +10,22 @@ import (
 // twilio answers as https://www.twilio.com/docs/phone-numbers/port-in/port-in-request-api shows it.
 func (c *Carrier) twilio(w http.ResponseWriter, r *http.Request) {
 	_, id, _ := strings.Cut(r.URL.Path, "/Porting/PortIn/")
-	c.json(w, id, twilioOrder)
+	switch {
+	case strings.HasSuffix(r.URL.Path, "/Porting/Configuration/Webhook"):
+		answer(w, map[string]any{"port_in_target_url": orNull(c.webhookURL()), "notifications_of": []string{}})
+	case id == "PortInRequests":
+		part, at, pages := page(c.list(), r.URL.Query().Get("Token"), r.URL.Query().Get("Size"))
+		orders, next := []any{}, ""
+		for i := range part {
+			orders = append(orders, map[string]any{"port_in_request_sid": part[i].ID, "port_in_request_status": part[i].Status})
+		}
+		if at < pages {
+			next = strconv.Itoa(at + 1)
+		}
+		answer(w, map[string]any{"port_in_requests": orders, "meta": map[string]any{"next_token": orNull(next), "previous_token": nil}})
+	default:
+		c.json(w, id, twilioOrder)
+	}
 }
 
 func twilioOrder(o *Order) []byte {
@@ -25,7 +41,8 @@ func twilioOrder(o *Order) []byte {
 		numbers = append(numbers, one)
 	}
 	return encoded(map[string]any{"port_in_request_sid": o.ID, "port_in_request_status": o.Status, "phone_numbers": numbers, "documents": []any{"RD1"},
-		"losing_carrier_information": map[string]any{"customer_name": o.Customer, "account_telephone_number": "+12025550100", "account_number": "123"}})
+		"losing_carrier_information": map[string]any{"customer_name": o.Customer, "account_telephone_number": "+12025550100", "account_number": "123",
+			"authorized_representative": "John Smith", "authorized_representative_email": "signer@example.com"}})
 }
 
 // other answers like Kazoo (applications/crossbar/doc/port_requests.md of 2600hz/kazoo), as an

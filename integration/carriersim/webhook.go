@@ -32,7 +32,7 @@ type Hook struct {
 //   - Telnyx's portout.status_changed: https://developers.telnyx.com/docs/numbers/porting/port-out-notifications
 //   - Bandwidth's notification of an order: https://dev.bandwidth.com/docs/numbers/webhooks/orderWebhook
 //   - Bandwidth signs the body with an HMAC: https://dev.bandwidth.com/docs/account/subscriptions-2
-//   - Sinch sends ORDER_UPDATED, with basic or bearer authentication: https://developers.sinch.com/docs/numbers/api-reference/porting
+//   - Sinch sends ORDER_UPDATED to the configured URL, without a signature: https://developers.sinch.com/docs/numbers/api-reference/porting
 //   - Twilio's PortInPhoneNumberCompleted: https://www.twilio.com/docs/phone-numbers/port-in/porting-webhooks
 //   - Twilio signs the URL with HMAC-SHA1 under the auth token: https://www.twilio.com/docs/usage/webhooks/webhooks-security
 //   - Twilio adds the hash of a JSON body as bodySHA256: client/request_validator.go of twilio-go v1.31.0
@@ -40,10 +40,11 @@ type Hook struct {
 // Assumed, and not confirmed by a source:
 //
 //   - The name of Bandwidth's header, SHA-256 and base64 in it, and basic authentication in its place.
-//   - The names of the fields in Sinch's and Twilio's bodies. An edge only looks for the order's number.
-//   - A carrier of kind other behaves like Sinch.
+//   - The names of the fields in Twilio's body. An edge only looks for the order's number.
+//   - Sinch turns user:password@ in the URL into basic authentication.
+//   - A carrier of kind other sends Sinch's body with basic or bearer authentication.
 func (h *Hook) Request(url, order string, at time.Time) (*http.Request, error) {
-	body := fmt.Sprintf(`{"event":"ORDER_UPDATED","orderId":"%s"}`, order)
+	body := fmt.Sprintf(`{"type":"ORDER_UPDATED","orderId":"%s"}`, order)
 	switch {
 	case h.Kind == "telnyx" && h.PortOut:
 		body = fmt.Sprintf(`{"data":{"event_type":"portout.status_changed","id":"e-1","payload":{"id":"%s","status":"pending"},"record_type":"event"}}`, order)
@@ -75,6 +76,8 @@ func (h *Hook) Request(url, order string, at time.Time) (*http.Request, error) {
 		r.Header.Set("X-Bandwidth-Signature-SHA-256", base64.StdEncoding.EncodeToString(mac.Sum(nil)))
 	case h.User != "":
 		r.SetBasicAuth(h.User, h.Key)
+	case h.Kind == "sinch":
+		r.URL.RawQuery = "key=" + h.Key
 	default:
 		r.Header.Set("Authorization", "Bearer "+h.Key)
 	}

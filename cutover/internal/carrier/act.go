@@ -2,6 +2,7 @@ package carrier
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
@@ -22,6 +23,8 @@ type Request struct {
 	// Then reads the answer, and makes the requests that follow from it. Nil: nobody reads it.
 	Then     func(answer []byte) ([]Request, error)
 	Optional bool // the others go on when this one has no answer
+	// AlsoRead is an error status whose body is passed to Then.
+	AlsoRead int
 }
 
 // jsonRequest is one with a body in JSON.
@@ -53,11 +56,18 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 		return nil, fmt.Errorf("%s activates no order %.80q by API", r.Carrier, id)
 	}
 	there, from, till := at.In(r.Zone), 0, 24
-	if due := p.Due.UTC.In(r.Zone).Format(time.DateOnly); !p.Due.IsZero() && there.Format(time.DateOnly) < due {
+	first := p.Due.UTC
+	if p.Fast && !p.earliest.IsZero() {
+		first = p.earliest
+	}
+	if due := first.In(r.Zone).Format(time.DateOnly); !p.Due.IsZero() && there.Format(time.DateOnly) < due {
 		return nil, fmt.Errorf("%s activates these numbers on %s at the earliest, and %s is %s there", r.Carrier, due, at.UTC().Format(time.RFC3339), there.Format(time.DateOnly))
 	}
 	if list := p.List(); len(list) > 0 {
-		from, till, _ = order.ActivationHours(r.Kind, p.Type, list[0])
+		var known bool
+		if from, till, known = order.ActivationHours(r.Kind, p.Type, list[0]); !known && r.Kind == "bandwidth" {
+			from, till = 5, 22 // off-net ports start at 6, but an order does not show that it is one
+		}
 	}
 	if there.Hour() < from || there.Hour() >= till {
 		return nil, fmt.Errorf("%s activates numbers between %d:00 and %d:00 %s, and %s is %s there", r.Carrier, from, till, r.Zone, at.UTC().Format(time.RFC3339), there.Format("15:04"))
@@ -89,7 +99,7 @@ func (telnyx) hold(id string, p *Port) ([]Request, error) {
 
 // https://developers.telnyx.com/api-reference/porting-orders/activate-every-number-in-a-porting-order-asynchronously
 func (telnyx) activate(_ *Reader, id string, _ *Port) []Request {
-	return []Request{jsonRequest("POST", "porting_orders/"+id+"/actions/activate", struct{}{})}
+	return []Request{{Method: "POST", Path: "porting_orders/" + id + "/actions/activate"}}
 }
 
 // jobLister is a dialect whose API lists the activations that it was asked for. Bandwidth does
@@ -97,7 +107,7 @@ func (telnyx) activate(_ *Reader, id string, _ *Port) []Request {
 // activated before it is asked.
 type jobLister interface {
 	jobs(id string) string
-	readJobs(body []byte, since time.Time) (heard bool, err error)
+	readJobs(body []byte, since, now time.Time) (heard bool, err error)
 }
 
 // FindJobs is where the API lists the activations of an order that it was asked for, "" when it
@@ -110,9 +120,9 @@ func (r *Reader) FindJobs(id string) string {
 }
 
 // ReadJobs says whether the carrier was asked to activate an order since an instant.
-func (r *Reader) ReadJobs(body []byte, since time.Time) (heard bool, err error) {
+func (r *Reader) ReadJobs(body []byte, since, now time.Time) (heard bool, err error) {
 	if l, ok := dialects[r.Kind].(jobLister); ok {
-		return l.readJobs(body, since)
+		return l.readJobs(body, since, now)
 	}
 	return false, nil
 }
@@ -122,34 +132,42 @@ func (telnyx) jobs(id string) string {
 	return "porting_orders/" + id + "/activation_jobs?page[size]=250"
 }
 
-func (telnyx) readJobs(body []byte, since time.Time) (heard bool, err error) {
+// readJobs looks at activate_at. Telnyx creates the job with the FOC, set to the end of the
+// activation window, and a request to activate moves it to the time of that request.
+func (telnyx) readJobs(body []byte, since, now time.Time) (heard bool, err error) {
 	var list struct {
 		Data []struct {
-			Status  string    `json:"status"` // created, in-process, completed or failed
-			Created time.Time `json:"created_at"`
+			Status     string `json:"status"`
+			Type       string `json:"activation_type"`
+			Created    string `json:"created_at"`
+			ActivateAt string `json:"activate_at"`
 		} `json:"data"`
 	}
 	err = json.Unmarshal(body, &list)
 	for _, job := range list.Data {
-		heard = heard || job.Status != "failed" && !job.Created.Before(since)
+		switch at := instant(cmp.Or(job.ActivateAt, job.Created)); stateKey(job.Status) {
+		case "in_process", "completed":
+			heard = true
+		case "created":
+			heard = heard || job.Type != "scheduled" && !at.Before(since) && !at.After(now.Add(time.Minute)) // allows for clock skew
+		}
 	}
 	return heard, err
 }
 
-// Bandwidth activates toll-free numbers alone:
-// https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone-portins/tollFreeAutomationPortIn
+// Bandwidth activates toll-free orders, and automated orders that were submitted with Triggered:
+// https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone
 func (bandwidth) hold(_ string, p *Port) ([]Request, error) {
-	if p.Type != routing.TollFree {
-		return nil, errors.New("these are no toll-free numbers, so Bandwidth activates them by their date alone")
+	if p.Type != routing.TollFree && !p.Fast {
+		return nil, errors.New("the order is neither toll-free nor an automated port with Triggered, so Bandwidth activates it only at its FOC time")
 	}
 	return nil, nil
 }
 
+// activate sends a date in the past, which means "now" for both kinds of order.
 func (bandwidth) activate(r *Reader, id string, _ *Port) []Request {
-	body, _ := xml.Marshal(struct {
-		XMLName xml.Name `xml:"ActivationStatus"`
-	}{})
-	return []Request{{Method: "PUT", Path: bandwidth{}.path(r, id) + "/activationStatus", Type: "application/xml", Body: body}}
+	const body = "<ActivationStatus><AutoActivationDate>2000-02-23T00:00:00Z</AutoActivationDate></ActivationStatus>"
+	return []Request{{Method: "PUT", Path: bandwidth{}.path(r, id) + "/activationStatus", Type: "application/xml", Body: []byte(body)}}
 }
 
 // Sinch activates groups of numbers, of orders that were made for it:
@@ -159,68 +177,35 @@ func (sinch) hold(string, *Port) ([]Request, error) { return nil, nil }
 func (sinch) activate(r *Reader, id string, p *Port) []Request {
 	at := sinch{}.path(r, id)
 	return []Request{{Method: "GET", Path: at + "/availableActivations", Then: func(answer []byte) ([]Request, error) {
-		groups, err := sinchGroups(answer, p)
-		return []Request{jsonRequest("POST", at+"/activate", map[string][]string{"groupIds": groups})}, err
+		return []Request{{Method: "POST", Path: at + "/activate"}}, sinchReady(answer, p) // without a body: the whole order
 	}}}
 }
 
-// sinchGroups are those that can be activated now. They have to be all: when the cutover flips,
-// it does so for every number of the order.
-func sinchGroups(answer []byte, p *Port) (ready []string, err error) {
-	var list struct {
-		Groups []struct {
-			ID      string   `json:"groupId"`
-			Numbers []string `json:"phoneNumbers"`
-			Status  string   `json:"status"`
-		} `json:"activationGroups"`
+// sinchReady returns an error unless every inactive number is available for activation, because
+// the cutover flips all numbers of the order.
+func sinchReady(answer []byte, p *Port) error {
+	var groups []struct {
+		Numbers []struct {
+			Number string `json:"phoneNumber"`
+		} `json:"phoneNumbers"`
 	}
-	if err := json.Unmarshal(answer, &list); err != nil {
-		return nil, err
+	if err := json.Unmarshal(answer, &groups); err != nil {
+		return err
 	}
-	can := map[routing.PublicNumber]bool{}
-	for _, g := range list.Groups {
-		if stateKey(g.Status) != "ready" {
-			continue
-		}
-		ready = append(ready, g.ID)
-		for _, text := range g.Numbers {
-			if n, err := international(text); err == nil {
-				can[n] = true
+	available := map[routing.PublicNumber]bool{}
+	for _, g := range groups {
+		for _, one := range g.Numbers {
+			if n, err := international(one.Number); err == nil {
+				available[n] = true
 			}
 		}
 	}
 	for _, n := range p.numbers(func(n *Number) bool { return !n.Active }) {
-		if !can[n] {
-			return nil, fmt.Errorf("%s cannot be activated yet, and the numbers go together; the order needs onDemandActivation and a date that has come", n)
+		if !available[n] {
+			return fmt.Errorf("%s cannot be activated yet, and the numbers go together; the order needs onDemandActivation and a date that has come", n)
 		}
 	}
-	return ready, nil
-}
-
-// portOutAnswerer is a dialect whose API takes answers about numbers that leave.
-type portOutAnswerer interface {
-	answerPortOut(id, reason string, release bool) Request
-}
-
-// https://developers.telnyx.com/api-reference/number-portout/update-status
-func (telnyx) answerPortOut(id, reason string, release bool) Request {
-	status := map[bool]string{true: "authorized", false: "rejected-pending"}[release]
-	return jsonRequest("PATCH", "portouts/"+id+"/"+status, map[string]string{"reason": reason})
-}
-
-// AnswersPortOuts says whether requests for numbers that leave are answered by this API.
-func (r *Reader) AnswersPortOuts() bool {
-	_, ok := dialects[r.Kind].(portOutAnswerer)
-	return ok
-}
-
-// PortOutAnswer refuses or releases what a request asks for.
-func (r *Reader) PortOutAnswer(id, reason string, release bool) (Request, error) {
-	a, ok := dialects[r.Kind].(portOutAnswerer)
-	if err := checkID(id); err != nil || !ok {
-		return Request{}, fmt.Errorf("%s takes no answer to request %.80q by API", r.Carrier, id)
-	}
-	return a.answerPortOut(url.PathEscape(id), reason, release), nil
+	return nil
 }
 
 func checkID(id string) error {
@@ -239,6 +224,7 @@ func Complaint(body []byte) string {
 	var answer struct {
 		Errors  []struct{ Title, Detail string }
 		Message string
+		Details json.RawMessage // Sinch
 	}
 	if json.Unmarshal(body, &answer) != nil || len(answer.Errors) == 0 && answer.Message == "" {
 		var tree struct {
@@ -251,6 +237,10 @@ func Complaint(body []byte) string {
 		return clean(string(body))
 	}
 	all := []string{answer.Message}
+	var details any
+	if json.Unmarshal(answer.Details, &details) == nil {
+		all = append(all, append(find(details, "fieldViolations.description"), find(details, "reason")...)...)
+	}
 	for _, e := range answer.Errors {
 		all = append(all, strings.Trim(e.Title+": "+e.Detail, ": "))
 	}

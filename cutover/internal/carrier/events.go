@@ -23,6 +23,9 @@ func Events(p *Port, was State, o order.Order, now time.Time) ([]order.Event, er
 		c := comparison{p, was, &o, now}
 		ev := c.next()
 		if ev == nil {
+			if p.State == Unknown {
+				return all, p.Unrecognized()
+			}
 			return all, c.withheld()
 		}
 		next, _, err := o.Step(ev, now)
@@ -49,6 +52,11 @@ func (c *comparison) next() order.Event {
 		return nil
 	case o.PortingState == routing.NoPort:
 		return order.Advanced{To: routing.Draft}
+	case c.p.State == Unknown:
+		if o.FOC == nil {
+			return nil
+		}
+		return c.activation() // an active number is a fact, whatever the status means
 	case c.p.State == Cancelling || c.p.State == Cancelled:
 		return c.cancellation()
 	case o.Cancel != nil || o.PortingState == routing.CancelPending:
@@ -96,6 +104,9 @@ func (c *comparison) withheld() error {
 
 // says is the carrier's status as the reason of something.
 func (c *comparison) says() string {
+	if c.p.reason != "" {
+		return c.by() + "the order is " + c.p.Status + ": " + c.p.reason
+	}
 	return c.by() + "the order is " + c.p.Status
 }
 
@@ -188,7 +199,7 @@ func (c *comparison) account() order.Event {
 	case i >= 0 && c.begun():
 		return nil
 	case i >= 0:
-		is = order.AccountChecked{State: order.Failed, Detail: c.by() + c.p.Faults[i].String()}
+		is = order.AccountChecked{State: order.Failed, Detail: c.mismatches()}
 	case c.p.State == Confirmed || c.p.State == Ported:
 		is.State = order.Validated
 	case c.p.State == Draft && (was.State != order.Failed || !strings.HasPrefix(was.Detail, c.by())), was.State == order.Validated:
@@ -198,6 +209,17 @@ func (c *comparison) account() order.Event {
 		return nil
 	}
 	return is
+}
+
+// mismatches lists the faults that fail account validation.
+func (c *comparison) mismatches() string {
+	var all []string
+	for i := range c.p.Faults {
+		if f := &c.p.Faults[i]; f.Account {
+			all = append(all, f.String())
+		}
+	}
+	return cleanTo(c.by()+strings.Join(all, ", "), maxReason)
 }
 
 // date brings the firm order commitment. Its version is what it says, so that nothing else

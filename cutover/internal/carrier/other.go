@@ -44,9 +44,7 @@ func (other) read(r *Reader, p *Port, body []byte) (string, error) {
 	if status == "" {
 		return "", fmt.Errorf("there is no %s in it", r.Fields.Status)
 	}
-	if err := r.status(p, status); err != nil {
-		return "", err
-	}
+	r.status(p, status)
 	for _, text := range find(answer, r.Fields.Numbers) {
 		n, err := international(text)
 		if err != nil {
@@ -56,10 +54,12 @@ func (other) read(r *Reader, p *Port, body []byte) (string, error) {
 			return "", errors.New("it has too many numbers")
 		}
 	}
-	p.Due, p.Until = r.date(one(r.Fields.Date))
+	p.setFOC(p.parseFOC(one(r.Fields.Date), r.Zone))
 	p.Updated, p.Losing, p.Customer = instant(one(r.Fields.Updated)), clean(one(r.Fields.Losing)), clean(one(r.Fields.Customer))
 	if reason := clean(one(r.Fields.Reason)); reason != "" && p.State == Exception {
 		p.Faults = append(p.Faults, Fault{Text: reason, Kind: order.Rejection})
+	} else {
+		p.explain(Fault{Text: reason})
 	}
 	return "", nil
 }

@@ -29,6 +29,8 @@ const (
 	Ported     State = "ported"         // the numbers are with the new carrier
 	Cancelling State = "cancel_pending" // somebody asked for it to be cancelled
 	Cancelled  State = "cancelled"
+	// Unknown is a status that the Reader has no mapping for. The order keeps its state.
+	Unknown State = "unknown"
 )
 
 // States are all of them, in the order in which a port goes through them.
@@ -63,7 +65,14 @@ type Port struct {
 	Fast    bool       // its numbers can be activated on demand
 	Waits   bool       // they are: by themselves they go over at the end of the window alone
 
-	more string // the list of its numbers, while that is read
+	// Binding is where the carrier will deliver the calls; nil if it does not say.
+	Binding *order.Binding
+
+	more       string    // the list of its numbers, while that is read
+	reason     string    // why it was canceled
+	unknown    []string  // values that were not recognized
+	earliest   time.Time // another reading of the FOC date; see Widen
+	supplement *Request  // fetches what the order itself lacks
 }
 
 // Number is one number of a Port.
@@ -144,15 +153,23 @@ func wallAt(at time.Time, zone *time.Location) order.Wall {
 	return order.Wall{}
 }
 
-// wholeDay is the first and the last second of a day, for carriers that promise no hour.
-func wholeDay(year int, month time.Month, day int, zone *time.Location) (from, until order.Wall) {
-	return wallAt(time.Date(year, month, day, 0, 0, 0, 0, zone), zone), wallAt(time.Date(year, month, day, 23, 59, 59, 0, zone), zone)
-}
+// Supplement returns a request that completes the Port, or nil. The Port is usable without it.
+// Unless it is Optional, a temporary failure fails the poll, so that the FOC does not flap.
+func (p *Port) Supplement() *Request { return p.supplement }
 
 // settle brings a Port into order when everything of it has been read.
 func (p *Port) settle() {
 	slices.SortFunc(p.Numbers, func(a, b Number) int { return a.Number.Compare(b.Number) })
 	p.Numbers = slices.CompactFunc(p.Numbers, func(a, b Number) bool { return a.Number == b.Number })
+	length := 0
+	for i := range p.Faults {
+		length += len(p.Faults[i].String()) + len(", ")
+	}
+	if length+len(p.Carrier) > maxReason { // they do not all fit into an exception
+		for i := range p.Faults {
+			p.remark(p.Faults[i].String())
+		}
+	}
 	if len(p.Numbers) > 0 && p.Numbers[0].Number.TollFree() {
 		p.Type = routing.TollFree
 	}

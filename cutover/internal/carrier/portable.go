@@ -21,6 +21,7 @@ type Portable struct {
 	Type    routing.NumberType
 	Account bool // the losing provider wants account number and PIN
 	Fast    bool // it can be activated on demand
+	Manual  bool // it can be ordered only in the carrier's portal
 	Days    int  // that the losing provider takes at least
 }
 
@@ -29,11 +30,7 @@ type Answers map[routing.PublicNumber]*Portable
 
 // of is the answer for a number that was asked for, else one that nobody reads.
 func (a Answers) of(text string) *Portable {
-	read := american
-	if strings.HasPrefix(text, "+") {
-		read = international
-	}
-	if n, err := read(text); err == nil && a[n] != nil {
+	if n, err := american(text); err == nil && a[n] != nil {
 		p := a[n]
 		p.Known = true
 		return p
@@ -142,7 +139,7 @@ func (bandwidth) check(r *Reader, numbers order.Numbers, all Answers) []Request 
 		if n.TollFree() {
 			all[n].Why = "Bandwidth checks toll-free numbers when they are ordered"
 		} else if n.CountryCode() == 1 {
-			ask.Numbers = append(ask.Numbers, strings.TrimPrefix(n.String(), "+1"))
+			ask.Numbers = append(ask.Numbers, bandwidthNumber(n, r.TenDigits))
 		}
 	}
 	if len(ask.Numbers) == 0 {
@@ -241,19 +238,24 @@ func (sinch) check(r *Reader, numbers order.Numbers, all Answers) []Request {
 func (twilio) check(_ *Reader, numbers order.Numbers, all Answers) []Request {
 	var requests []Request
 	for _, n := range numbers {
-		requests = append(requests, Request{Method: "GET", Path: "Porting/Portability/PhoneNumber/" + url.PathEscape(n.String()), Then: func(body []byte) ([]Request, error) {
+		requests = append(requests, Request{Method: "GET", Path: "Porting/Portability/PhoneNumber/" + url.PathEscape(n.String()), AlsoRead: 400, Then: func(body []byte) ([]Request, error) {
 			var d struct {
-				Portable bool   `json:"portable"`
+				Portable *bool  `json:"portable"`
 				Account  bool   `json:"pin_and_account_number_required"`
 				Why      string `json:"not_portable_reason"`
 				Type     string `json:"number_type"`
 			}
-			err := json.Unmarshal(body, &d)
-			if err == nil {
-				p := all.of(n.String())
-				p.Yes, p.Account, p.Why, p.Type = d.Portable, d.Account, clean(d.Why), lineType(d.Type)
+			if err := json.Unmarshal(body, &d); err != nil {
+				return nil, err
 			}
-			return nil, err
+			if d.Portable == nil && d.Why == "" {
+				all[n].Why = Complaint(body)
+				return nil, nil
+			}
+			p := all.of(n.String())
+			p.Manual = d.Why == "MANUAL_PORTING_AVAILABLE"
+			p.Yes, p.Account, p.Why, p.Type = p.Manual || d.Portable != nil && *d.Portable, d.Account, clean(d.Why), lineType(d.Type)
+			return nil, nil
 		}})
 	}
 	return requests
@@ -261,6 +263,13 @@ func (twilio) check(_ *Reader, numbers order.Numbers, all Answers) []Request {
 
 // Brings is what the customer has to bring for a number, so that it can be ordered.
 func (p *Portable) Brings() []string {
+	if p.Manual {
+		return append(p.documents(), "a manual port request in the carrier's portal (its API does not accept this number)")
+	}
+	return p.documents()
+}
+
+func (p *Portable) documents() []string {
 	switch p.Type {
 	case routing.TollFree:
 		return []string{"a letter that lets the responsible organisation (RespOrg) change, signed", "the last invoice"}

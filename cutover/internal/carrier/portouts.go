@@ -1,9 +1,12 @@
 package carrier
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"net/url"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/order"
@@ -18,6 +21,10 @@ type PortOut struct {
 	Gaining  string
 	Received time.Time
 	Calls    bool // the carrier calls for the answer
+
+	Status     string             // the carrier's own, if At is portout.Unknown
+	Subscriber portout.Subscriber // as the gaining carrier submitted it
+	PIN        string             `json:"-"` // never stored, shown or logged
 }
 
 // ListsPortOuts says whether this API lists requests for numbers that leave.
@@ -25,7 +32,12 @@ func (r *Reader) ListsPortOuts() bool { return r.Kind == "telnyx" }
 
 // NamesPortOut says whether a webhook is about such a request.
 func (r *Reader) NamesPortOut(body []byte) bool {
-	return r.ListsPortOuts() && bytes.Contains(body, []byte("portout"))
+	var event any
+	if !r.ListsPortOuts() || json.Unmarshal(body, &event) != nil {
+		return false
+	}
+	types := append(find(event, "data.event_type"), find(event, "event_type")...)
+	return len(types) > 0 && strings.HasPrefix(types[0], "portout.")
 }
 
 // FindPortOuts is where the API lists the requests that came since an instant:
@@ -41,8 +53,8 @@ var telnyxPortOuts = map[string]portout.Standing{
 }
 
 // ReadPortOuts adds an answer of the API to a list, and returns where the one is that
-// continues it. at is where the answer came from. What has an unknown state, or no number in
-// international form, is left out.
+// continues it. at is where the answer came from. A request without a number in international
+// form is left out.
 func (r *Reader) ReadPortOuts(all []PortOut, at string, body []byte) (_ []PortOut, more string, err error) {
 	var list struct {
 		Data []struct {
@@ -53,19 +65,32 @@ func (r *Reader) ReadPortOuts(all []PortOut, at string, body []byte) (_ []PortOu
 			Gaining  string   `json:"carrier_name"`
 			Inserted string   `json:"inserted_at"`
 			Created  string   `json:"created_at"`
+
+			Name       string   `json:"end_user_name"`
+			Authorized string   `json:"authorized_name"`
+			Street     string   `json:"service_address"`
+			City       string   `json:"city"`
+			State      string   `json:"state"`
+			ZIP        scalar   `json:"zip"`
+			Requested  string   `json:"requested_foc_date"`
+			PON        scalar   `json:"pon"`
+			LSR        []string `json:"lsr"`
 		} `json:"data"`
 		Meta struct {
 			Pages int `json:"total_pages"`
 			Page  int `json:"page_number"`
 		} `json:"meta"`
 	}
-	if err := json.Unmarshal(body, &list); err != nil {
+	// One odd field must not hide every request.
+	if err := new(Port).decode(body, &list, func() bool { return len(list.Data) > 0 }); err != nil {
 		return all, "", err
 	}
 	for i := range list.Data {
 		d := &list.Data[i]
-		standing, known := telnyxPortOuts[stateKey(d.Status)]
-		one := PortOut{ID: d.ID, Key: clean(d.Key), At: standing, Gaining: clean(d.Gaining), Received: instant(d.Inserted)}
+		one := PortOut{ID: d.ID, Key: clean(d.Key), At: cmp.Or(telnyxPortOuts[stateKey(d.Status)], portout.Unknown), Status: clean(d.Status),
+			Gaining: clean(d.Gaining), Received: instant(d.Inserted)}
+		one.Subscriber = portout.Subscriber{Name: clean(d.Name), AuthorizedName: clean(d.Authorized), Address: clean(d.Street + " " + d.City + " " + d.State),
+			ZIP: clean(string(d.ZIP)), RequestedFOC: clean(d.Requested), PON: clean(string(d.PON)), LSR: cleanTo(strings.Join(d.LSR, " "), 2000)}
 		if one.Received.IsZero() {
 			one.Received = instant(d.Created)
 		}
@@ -74,7 +99,7 @@ func (r *Reader) ReadPortOuts(all []PortOut, at string, body []byte) (_ []PortOu
 				one.Numbers = append(one.Numbers, n)
 			}
 		}
-		if one.Numbers = order.Sorted(one.Numbers); known && idForm.MatchString(d.ID) && len(one.Numbers) > 0 && len(one.Numbers) <= maxNumbers {
+		if one.Numbers = order.Sorted(one.Numbers); idForm.MatchString(d.ID) && len(one.Numbers) > 0 && len(one.Numbers) <= maxNumbers {
 			all = append(all, one)
 		}
 	}
@@ -83,4 +108,55 @@ func (r *Reader) ReadPortOuts(all []PortOut, at string, body []byte) (_ []PortOu
 	}
 	more, err = page(at, list.Meta.Page+1)
 	return all, more, err
+}
+
+// AnswersPortOuts reports whether this API accepts answers to port-out requests.
+func (r *Reader) AnswersPortOuts() bool { return r.Kind == "telnyx" }
+
+// FindRejectionCodes returns the path of the rejection codes that are eligible for a port-out.
+func (r *Reader) FindRejectionCodes(id string) (string, error) {
+	if !r.AnswersPortOuts() || checkID(id) != nil {
+		return "", fmt.Errorf("%s takes no answer to request %.80q by API", r.Carrier, id)
+	}
+	return "portouts/rejections/" + id, nil
+}
+
+// PortOutAnswer returns the request that releases or rejects a port-out. FindRejectionCodes must
+// have accepted id; codes is the response from that path, or nil.
+// https://developers.telnyx.com/api-reference/number-portout/update-status
+func (r *Reader) PortOutAnswer(id, reason string, release bool, codes []byte) Request {
+	if release {
+		return jsonRequest("PATCH", "portouts/"+id+"/authorized", map[string]any{"reason": reason})
+	}
+	return jsonRequest("PATCH", "portouts/"+id+"/rejected-pending", map[string]any{"reason": reason, "rejection_code": rejectionCode(reason, codes)})
+}
+
+// otherRejection is Telnyx's code for a rejection that is explained in text.
+const otherRejection = 1001
+
+// rejectionTerms identify the code for a reason, because Telnyx publishes no list of its codes.
+var rejectionTerms = map[portout.Reason][]string{
+	portout.PINMissing: {"pin"}, portout.PINWrong: {"pin"},
+	portout.AccountMissing: {"account_number"}, portout.AccountWrong: {"account_number"},
+	portout.ZIPMissing: {"zip", "postal"}, portout.ZIPWrong: {"zip", "postal"},
+}
+
+// rejectionCode selects the eligible code for a reason that begins with the text of a portout.Reason.
+func rejectionCode(reason string, codes []byte) int {
+	var eligible struct {
+		Data []struct {
+			Code        int
+			Description string
+		}
+	}
+	_ = json.Unmarshal(codes, &eligible) // without the list, "Other" applies
+	for known, terms := range rejectionTerms {
+		for _, c := range eligible.Data {
+			named := func(term string) bool { return strings.Contains("_"+stateKey(c.Description)+"_", "_"+term+"_") }
+			if strings.HasPrefix(reason, known.Text()) && slices.ContainsFunc(terms, named) {
+				return c.Code
+			}
+		}
+	}
+	return otherRejection
 }

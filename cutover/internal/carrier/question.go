@@ -1,10 +1,14 @@
 package carrier
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"encoding/xml"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/speakops/sipedge/cutover/order"
@@ -16,8 +20,12 @@ import (
 // reply that it does not understand
 // (https://dev.bandwidth.com/docs/numbers/webhooks/portoutValidationWebhook).
 type Question struct {
-	PortOut        // its ID is the same each time that the carrier repeats the question
-	pon     string // the other carrier's name of its order
+	PortOut          // its ID is the same each time that the carrier repeats the question
+	pon       string // the other carrier's name of its order
+	tenDigits bool   // the request had no country codes, so the reply has none
+
+	// OnFile is the customer's record. A refusal lists its values as the acceptable ones.
+	OnFile portout.Account
 }
 
 // PortOutQuestion reads a webhook that is such a call, nil when it is another one. The key of
@@ -29,6 +37,10 @@ func (r *Reader) PortOutQuestion(body []byte, key string) *Question {
 	var ask struct {
 		XMLName xml.Name `xml:"PortOutValidationRequest"`
 		PON     string   `xml:"PON"`
+		PIN     string   `xml:"Pin"`
+		Account string   `xml:"AccountNumber"`
+		ZIP     string   `xml:"ZipCode"`
+		Name    string   `xml:"SubscriberName"`
 		Numbers []string `xml:"TelephoneNumbers>TelephoneNumber"`
 	}
 	if xml.Unmarshal(body, &ask) != nil {
@@ -44,7 +56,9 @@ func (r *Reader) PortOutQuestion(body []byte, key string) *Question {
 		return c
 	}, q.pon)
 	q.Key = q.Key[:min(len(q.Key), maxID)]
-	q.Numbers = americans(ask.Numbers)
+	q.Numbers, q.tenDigits = americans(ask.Numbers), !strings.Contains(strings.Join(ask.Numbers, ""), "+")
+	q.Subscriber = portout.Subscriber{Name: clean(ask.Name), ZIP: clean(ask.ZIP), AccountNumber: clean(ask.Account), PON: q.pon}
+	q.PIN = strings.TrimSpace(ask.PIN)
 	return q
 }
 
@@ -73,6 +87,9 @@ func (q *Question) Reply(a *portout.Answer, ours order.Numbers) []byte {
 		Portable bool
 		PON      string   `xml:",omitempty"`
 		Errors   []fault  `xml:"Errors>Error,omitempty"`
+		Account  string   `xml:"AcceptableValues>AccountNumber,omitempty"`
+		ZIP      string   `xml:"AcceptableValues>ZipCode,omitempty"`
+		Name     string   `xml:"AcceptableValues>SubscriberName,omitempty"`
 		Numbers  []string `xml:"AcceptableValues>TelephoneNumbers>TelephoneNumber,omitempty"`
 	}
 	reply.Portable, reply.PON = a.Release, q.pon
@@ -83,8 +100,9 @@ func (q *Question) Reply(a *portout.Answer, ours order.Numbers) []byte {
 			code = invalidRequest
 		}
 		reply.Errors = []fault{{code, clean(strings.Trim(a.Reason.Text()+": "+a.Text, ": "))}}
+		reply.Account, reply.ZIP, reply.Name = q.OnFile.AccountNumber, q.OnFile.ZIP, q.OnFile.Name
 		for _, n := range ours {
-			reply.Numbers = append(reply.Numbers, strings.TrimPrefix(n.String(), "+1"))
+			reply.Numbers = append(reply.Numbers, bandwidthNumber(n, q.tenDigits))
 		}
 	}
 	text, _ := xml.Marshal(reply) // made of texts
@@ -93,7 +111,8 @@ func (q *Question) Reply(a *portout.Answer, ours order.Numbers) []byte {
 
 // PortOutDone reads a webhook that tells of numbers which are with the other carrier by now, nil
 // when it is another one (https://dev.bandwidth.com/docs/numbers/webhooks/orderWebhook). No
-// other answer of this API has the numbers.
+// other answer of this API has the numbers. Subscriptions v1 send XML and v2 send JSON. The result
+// has no numbers if none could be read.
 func (r *Reader) PortOutDone(body []byte) *PortOut {
 	if r.Kind != "bandwidth" {
 		return nil
@@ -105,12 +124,39 @@ func (r *Reader) PortOutDone(body []byte) *PortOut {
 		Status  string   `xml:"Status"`
 		Numbers []string `xml:"CompletedTelephoneNumbers>TelephoneNumber"`
 	}
-	if xml.Unmarshal(body, &told) != nil || stateKey(told.Type) != "portouts" || stateKey(told.Status) != "complete" {
+	var event any
+	if json.Unmarshal(body, &event) == nil {
+		first := func(key string) string { return append(findKey(event, func(k string) bool { return k == key }), "")[0] }
+		told.Type, told.ID, told.Status = first("ordertype"), first("orderid"), cmp.Or(first("status"), first("orderstatus"))
+		told.Numbers = findKey(event, func(k string) bool { return strings.Contains(k, "phonenumber") })
+	} else if xml.Unmarshal(body, &told) != nil {
+		return nil
+	}
+	if stateKey(told.Type) != "portouts" || stateKey(told.Status) != "complete" {
 		return nil
 	}
 	done := &PortOut{ID: strings.TrimSpace(told.ID), At: portout.Gone, Numbers: americans(told.Numbers)}
-	if !idForm.MatchString(done.ID) || len(done.Numbers) == 0 {
+	if !idForm.MatchString(done.ID) {
 		return nil
 	}
 	return done
+}
+
+// findKey returns the values, at any depth, whose lowercased key matches. Bandwidth's JSON
+// notifications are not in its OpenAPI file, so their nesting is not relied on.
+func findKey(v any, match func(key string) bool) (all []string) {
+	switch v := v.(type) {
+	case []any:
+		for _, element := range v {
+			all = append(all, findKey(element, match)...)
+		}
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			if match(strings.ToLower(key)) {
+				all = append(all, find(v[key], "")...)
+			}
+			all = append(all, findKey(v[key], match)...)
+		}
+	}
+	return all
 }

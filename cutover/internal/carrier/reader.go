@@ -1,6 +1,7 @@
 package carrier
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -26,6 +27,8 @@ type Reader struct {
 	Zones  order.Zones
 	Path   string // of an order of an other carrier, with {id} for its number
 	Fields Fields // of an other carrier
+	// TenDigits selects the number format of Bandwidth's v1 API instead of E.164.
+	TenDigits bool
 }
 
 // dialect is how the carriers of a kind answer.
@@ -48,6 +51,25 @@ func Kinds() []string { return slices.Sorted(maps.Keys(dialects)) }
 
 // Place is where the API of a kind of carrier is, and the time zone of its port desk.
 func Place(kind string) (url, zone string) { return dialects[kind].place() }
+
+// MediaType returns the format in which responses are read.
+func (r *Reader) MediaType() string {
+	if r.Kind == "bandwidth" {
+		return "application/xml"
+	}
+	return "application/json"
+}
+
+// TokenURL returns the OAuth token endpoint of a kind of carrier, or "" if it has none.
+func TokenURL(kind string) string {
+	switch kind {
+	case "bandwidth":
+		return "https://api.bandwidth.com/api/v1/oauth2/token"
+	case "sinch":
+		return "https://auth.sinch.com/oauth2/token"
+	}
+	return ""
+}
 
 var idForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$`)
 
@@ -82,22 +104,22 @@ func (r *Reader) Read(p *Port, body []byte) (more string, err error) {
 	return "", nil
 }
 
-// status notes the carrier's word for the state of the order.
-func (r *Reader) status(p *Port, word string) error {
-	p.Status = clean(word)
+// status records the carrier's status of the order, and flags one that has no mapping.
+func (r *Reader) status(p *Port, word string) {
+	if p.Status, p.State = clean(word), r.stateOf(word); p.State == Unknown {
+		p.unrecognized("status", word)
+	}
+}
+
+// stateOf maps a carrier's status. The configuration overrides the built-in mapping.
+func (r *Reader) stateOf(word string) State {
 	key := stateKey(word)
 	for known, state := range r.States {
 		if stateKey(known) == key {
-			p.State = state
-			return nil
+			return state
 		}
 	}
-	state, known := dialects[r.Kind].states()[key]
-	if !known {
-		return fmt.Errorf("its status %.80q is not known; say what it means in states of this carrier in the configuration", word)
-	}
-	p.State = state
-	return nil
+	return cmp.Or(dialects[r.Kind].states()[key], Unknown)
 }
 
 // stateKey makes one word of "In review", "in-review" and "IN_REVIEW".

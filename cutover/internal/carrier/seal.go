@@ -9,7 +9,9 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
+	"maps"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -57,10 +59,14 @@ func (s *Seal) Check(c *Call, now time.Time) error {
 	case "twilio":
 		return s.twilio(c)
 	case "bandwidth":
-		if s.User == "" { // https://dev.bandwidth.com/docs/account/subscriptions-2
-			mac := hmac.New(sha256.New, []byte(s.Key))
-			mac.Write(c.Body)
-			return equal(c.Header("X-Bandwidth-Signature-SHA-256"), base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+		mac := hmac.New(sha256.New, []byte(s.Key)) // https://dev.bandwidth.com/docs/account/subscriptions-2
+		mac.Write(c.Body)
+		if err := equal(c.Header("X-Bandwidth-Signature-SHA-256"), base64.StdEncoding.EncodeToString(mac.Sum(nil))); err == nil || s.User == "" {
+			return err
+		}
+	case "sinch": // its settings have only a URL, so the key may be part of that
+		if query, _ := url.ParseQuery(c.Query); equal(query.Get("key"), s.Key) == nil {
+			return nil
 		}
 	}
 	want := "Bearer " + s.Key
@@ -68,6 +74,15 @@ func (s *Seal) Check(c *Call, now time.Time) error {
 		want = "Basic " + base64.StdEncoding.EncodeToString([]byte(s.User+":"+s.Key))
 	}
 	return equal(c.Header("Authorization"), want)
+}
+
+// Challenge returns the WWW-Authenticate header for a rejected webhook, or "" if the carrier does
+// not use Basic authentication. Bandwidth sends credentials only after this challenge.
+func (s *Seal) Challenge() string {
+	if s.User == "" || s.Key == "" {
+		return ""
+	}
+	return `Basic realm="sipedge"`
 }
 
 func equal(got, want string) error {
@@ -92,18 +107,33 @@ func (s *Seal) telnyx(c *Call, now time.Time) error {
 	return nil
 }
 
-// twilio signs the address, and the body by its hash in the query:
-// https://www.twilio.com/docs/usage/webhooks/webhooks-security
+// twilio verifies the signature of the URL, which covers a JSON body by its hash in the query and a
+// form by its fields: https://www.twilio.com/docs/usage/webhooks/webhooks-security
+// Twilio does not document which of the two it uses for porting. A signed URL without a hash is
+// accepted too, because a webhook only triggers a fetch.
 func (s *Seal) twilio(c *Call) error {
 	query, err := url.ParseQuery(c.Query)
 	if err != nil {
 		return errForged
 	}
-	sum := sha256.Sum256(c.Body)
-	if err := equal(strings.ToLower(query.Get("bodySHA256")), hex.EncodeToString(sum[:])); err != nil {
-		return err
+	signed := s.URL
+	if c.Query != "" {
+		signed += "?" + c.Query
+	}
+	if query.Has("bodySHA256") {
+		sum := sha256.Sum256(c.Body)
+		if err := equal(strings.ToLower(query.Get("bodySHA256")), hex.EncodeToString(sum[:])); err != nil {
+			return err
+		}
+	} else if strings.HasPrefix(c.Header("Content-Type"), "application/x-www-form-urlencoded") {
+		form, _ := url.ParseQuery(string(c.Body))
+		var fields strings.Builder
+		for _, name := range slices.Sorted(maps.Keys(form)) {
+			fields.WriteString(name + form.Get(name))
+		}
+		signed += fields.String()
 	}
 	mac := hmac.New(sha1.New, []byte(s.Key))
-	mac.Write([]byte(s.URL + "?" + c.Query))
+	mac.Write([]byte(signed))
 	return equal(c.Header("X-Twilio-Signature"), base64.StdEncoding.EncodeToString(mac.Sum(nil)))
 }

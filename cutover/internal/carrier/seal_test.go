@@ -27,7 +27,8 @@ func TestWebhooksAreTheCarriersOwn(t *testing.T) {
 		"bandwidth":       {carriersim.Hook{Kind: "bandwidth", Key: "s3"}, Seal{Kind: "bandwidth", Key: "s3"}},
 		"bandwidth basic": {carriersim.Hook{Kind: "bandwidth", Key: "s3", User: "bw"}, Seal{Kind: "bandwidth", Key: "s3", User: "bw"}},
 		"sinch":           {carriersim.Hook{Kind: "sinch", Key: "s3", User: "si"}, Seal{Kind: "sinch", Key: "s3", User: "si"}},
-		"sinch bearer":    {carriersim.Hook{Kind: "sinch", Key: "s3"}, Seal{Kind: "sinch", Key: "s3"}},
+		"sinch url":       {carriersim.Hook{Kind: "sinch", Key: "s3"}, Seal{Kind: "sinch", Key: "s3"}},
+		"sinch bearer":    {carriersim.Hook{Kind: "other", Key: "s3"}, Seal{Kind: "sinch", Key: "s3"}},
 		"twilio":          {carriersim.Hook{Kind: "twilio", Key: "s3"}, Seal{Kind: "twilio", Key: "s3", URL: url}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -54,7 +55,7 @@ func TestWebhooksAreTheCarriersOwn(t *testing.T) {
 				}
 			}
 			changed := func(b []byte) []byte { return []byte(strings.Replace(string(b), "77", "78", 1)) }
-			if signed := c.hook.User == "" && name != "sinch bearer"; signed && check(c.seal, now, changed) == nil {
+			if signed := c.hook.User == "" && c.seal.Kind != "sinch"; signed && check(c.seal, now, changed) == nil {
 				t.Error("taken with another body")
 			}
 			if c.seal.Kind == "telnyx" {

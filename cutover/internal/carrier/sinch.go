@@ -1,7 +1,9 @@
 package carrier
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"time"
 
@@ -20,11 +22,42 @@ func (sinch) path(r *Reader, id string) string {
 }
 
 func (sinch) states() map[string]State {
-	return map[string]State{"pending": Submitted, "confirmed": Confirmed, "completed": Ported, "pending_cancelation": Cancelling, "canceled": Cancelled}
+	return map[string]State{
+		"order_building": Draft, "pending": Submitted, "confirmed": Confirmed, "completed": Ported,
+		"pending_cancelation": Cancelling, "canceled": Cancelled,
+	}
 }
 
+var sinchNumberStates = []string{"pending", "confirmed", "rejected", "activated", "canceled", "excluded"}
+
 // sinchZones are the time zones that an order may name.
-var sinchZones = map[string]string{"US/Eastern": "America/New_York", "US/Central": "America/Chicago", "US/Mountain": "America/Denver", "US/Pacific": "America/Los_Angeles"}
+var sinchZones = map[string]string{
+	"US/Eastern": "America/New_York", "US/Central": "America/Chicago", "US/Mountain": "America/Denver", "US/Pacific": "America/Los_Angeles", "GMT": "UTC",
+}
+
+type sinchVoice struct {
+	Type    string `json:"type"`
+	TrunkID scalar `json:"trunkId"`
+}
+
+type sinchNumber struct {
+	Number    string `json:"phoneNumber"`
+	Status    string `json:"status"`
+	Date      string `json:"focDate"`
+	Reject    string `json:"rejectReason"`
+	Exclusion string `json:"exclusionReason"`
+	User      struct {
+		Name string `json:"name"`
+	} `json:"endUser"`
+	Voice    sinchVoice `json:"voiceConfiguration"`
+	Features struct {
+		E911 struct{ StreetNum, StreetInfo, Location, City, State, PostalCode string } `json:"e911"`
+	} `json:"features"`
+	ExcludedFeatures []struct {
+		Name   string `json:"featureName"`
+		Reason string `json:"exclusionReason"`
+	} `json:"excludedFeatures"`
+}
 
 type sinchOrder struct {
 	Status    string `json:"status"`
@@ -33,71 +66,131 @@ type sinchOrder struct {
 		Time string `json:"desiredPortTime"`
 		Zone string `json:"desiredPortTimeZone"`
 	} `json:"desiredPortSchedule"`
-	Notes   []sinchNote `json:"notes"`
-	Numbers []struct {
-		Number string `json:"phoneNumber"`
-		Status string `json:"status"`
-		Date   string `json:"focDate"`
-		Reject string `json:"rejectReason"`
-		User   struct {
-			Name string `json:"name"`
-		} `json:"endUser"`
-	} `json:"phoneNumbers"`
+	Voice   sinchVoice    `json:"voiceConfiguration"`
+	Notes   []sinchNote   `json:"notes"`
+	Numbers []sinchNumber `json:"phoneNumbers"`
 }
 
 func (sinch) read(r *Reader, p *Port, body []byte) (string, error) {
 	var o sinchOrder
-	if err := json.Unmarshal(body, &o); err != nil {
+	if err := p.decode(body, &o, func() bool { return len(o.Numbers) > 0 }); err != nil {
 		return "", err
 	}
-	if err := r.status(p, o.Status); err != nil {
-		return "", err
-	}
-	p.Customer, p.Comments = clean(o.Reference), r.sinchNotes(o.Notes)
-	days := map[string]bool{}
-	last := ""
-	for _, n := range o.Numbers {
+	r.status(p, o.Status)
+	p.Customer, p.Comments, p.Binding = clean(o.Reference), r.sinchNotes(o.Notes), &order.Binding{}
+	zone := r.sinchZone(p, o.Schedule.Zone)
+	var rejected, excluded, features, addresses numberReasons
+	var dates focRange
+	for i := range o.Numbers {
+		n := &o.Numbers[i]
 		number, err := international(n.Number)
 		if err != nil {
 			return "", err
 		}
-		if p.Customer == "" {
-			p.Customer = clean(n.User.Name)
+		p.Customer = cmp.Or(p.Customer, clean(n.User.Name))
+		status := p.numberStatus(n.Status, sinchNumberStates)
+		one := Number{Number: number, Active: status == "activated", Out: status == "excluded" || status == "canceled" && p.State != Cancelled}
+		p.Numbers = append(p.Numbers, one)
+		dates.add(one, p.parseFOC(n.Date, cmp.Or(zone, r.Zone)))
+		switch {
+		case status == "rejected":
+			rejected.add(number, n.Reject, n.Exclusion)
+		case one.Out || status == "canceled" && n.Reject+n.Exclusion != "":
+			excluded.add(number, n.Exclusion, n.Reject)
 		}
-		status := stateKey(n.Status)
-		out := status == "excluded" || status == "canceled" && p.State != Cancelled
-		p.Numbers = append(p.Numbers, Number{Number: number, Active: status == "activated", Out: out})
-		if status == "rejected" {
-			p.fault(Fault{Code: n.Status + " " + number.String(), Text: clean(n.Reject), Kind: order.Rejection})
+		if one.Out {
+			continue
 		}
-		if day, _, _ := strings.Cut(n.Date, "T"); day != "" && !out { // the hour is that of the order
-			days[day], last = true, max(last, day)
+		p.bind(string(cmp.Or(n.Voice, o.Voice).TrunkID), 1) // only Elastic SIP Trunking has a trunk
+		for _, f := range n.ExcludedFeatures {
+			features.add(number, f.Name, f.Reason)
+		}
+		if e := n.Features.E911; e.StreetInfo != "" {
+			addresses.add(number, strings.Join([]string{e.StreetNum, e.StreetInfo, e.Location, e.City, e.State, e.PostalCode}, " "))
 		}
 	}
-	switch {
-	case len(p.Faults) > 0 && p.State != Cancelled && p.State != Cancelling:
-		p.State = Exception // the order itself has no word for it
-	case len(days) > 1:
-		p.fault(Fault{Text: "its numbers have different dates", Correct: "the order: split it by date", Kind: order.JeopardyOf})
+	p.reject("REJECTED ", rejected)
+	p.exclude(excluded)
+	for _, f := range features {
+		p.remark("feature excluded for " + someNumbers(f.numbers) + ": " + f.text)
 	}
-	p.Due = r.sinchDate(last, o.Schedule.Time, o.Schedule.Zone)
+	p.sinchE911(addresses)
+	p.checkRange(&dates)
+	r.sinchSchedule(p, &dates, o.Schedule.Time, zone)
 	return "", nil
 }
 
-// sinchDate is a day at the hour that the order asked for, else 9 h Eastern.
-func (r *Reader) sinchDate(day, hour, zone string) order.Wall {
-	at, err := time.Parse(time.DateOnly+" "+time.TimeOnly, day+" "+hour)
-	if err != nil {
-		if at, err = time.Parse(time.DateOnly, day); err != nil {
-			return order.Wall{}
-		}
-		at = at.Add(9 * time.Hour)
+func (p *Port) sinchE911(addresses numberReasons) {
+	if len(addresses) == 0 {
+		return
 	}
-	there := r.Zone
-	if name := sinchZones[zone]; name != "" && r.Zones != nil {
-		if found, err := r.Zones(name); err == nil {
-			there = found
+	var all []string
+	covered := 0
+	for _, a := range addresses {
+		all, covered = append(all, a.text), covered+len(a.numbers)
+	}
+	detail := strings.Join(all, "; ")
+	if total := len(p.List()); covered < total {
+		detail = fmt.Sprintf("only %d of %d numbers: %s", covered, total, detail)
+	}
+	p.e911Ordered(detail)
+}
+
+// sinchZone returns nil for a zone that is not given or not known.
+func (r *Reader) sinchZone(p *Port, name string) *time.Location {
+	if name == "" {
+		return nil
+	}
+	if known := sinchZones[name]; known != "" && r.Zones != nil {
+		if zone, err := r.Zones(known); err == nil {
+			return zone
 		}
 	}
-	return wallAt(time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), at.Second(), 0, there), there)
+	p.unrecognized("time zone", name)
+	return nil
+}
+
+// sinchSchedule sets the FOC to the port time of the order. What the order omits comes from the
+// project's defaults, then from Sinch's own: 09:00 Eastern. If the project's defaults cannot be
+// read, the FOC is the whole day.
+func (r *Reader) sinchSchedule(p *Port, dates *focRange, clock string, zone *time.Location) {
+	if dates.first.day.IsZero() {
+		return
+	}
+	p.setDays(dates.first, dates.last)
+	set := func(clock string, zone *time.Location) {
+		if len(clock) == len("15:04") {
+			clock += ":00"
+		}
+		t, err := time.Parse(time.TimeOnly, clock)
+		if err != nil {
+			p.unrecognized("port time", clock)
+			return
+		}
+		on := func(d focDate) order.Wall {
+			if !d.at.IsZero() && d.at.In(zone).Format(time.TimeOnly) == clock { // the timestamp is the port time itself
+				return wallAt(d.at, zone)
+			}
+			return wallAt(time.Date(d.day.Year(), d.day.Month(), d.day.Day(), t.Hour(), t.Minute(), t.Second(), 0, zone), zone)
+		}
+		if p.Due, p.Until = on(dates.first), on(dates.last); !p.Until.UTC.After(p.Due.UTC) {
+			p.Until = order.Wall{}
+		}
+		p.earliest = time.Time{}
+	}
+	if clock != "" && zone != nil {
+		set(clock, zone)
+		return
+	}
+	p.supplement = &Request{Method: "GET", Path: "projects/" + r.Account + "/configuration", Optional: len(p.Activated()) > 0, Then: func(body []byte) ([]Request, error) {
+		var defaults struct {
+			Time string `json:"defaultPortTime"`
+			Zone string `json:"defaultPortTimeZone"`
+		}
+		err := json.Unmarshal(body, &defaults)
+		if err == nil {
+			set(cmp.Or(clock, defaults.Time, "09:00:00"), cmp.Or(zone, r.sinchZone(p, defaults.Zone), r.Zone))
+		}
+		return nil, err
+	}}
 }

@@ -1,7 +1,7 @@
 package carrier
 
 import (
-	"encoding/json"
+	"errors"
 	"net/url"
 	"strconv"
 	"time"
@@ -53,6 +53,9 @@ var telnyxFaults = map[string]Fault{
 var telnyxMessaging = map[string]order.ServiceState{"pending": "ordered", "activating": "ordered", "partial_port_complete": "ordered", "ported": "confirmed",
 	"exception": "failed", "canceled": "open", "not_applicable": "not_needed"}
 
+var telnyxNumberStates = []string{"new", "pending", "conflict", "cancel_pending", "failed", "concurred", "activate_rdy", "disconnect_pending",
+	"concurrence_sent", "old", "sending", "active", "cancelled"}
+
 type telnyxNumber struct {
 	PhoneNumber      string `json:"phone_number"`
 	ActivationStatus string `json:"activation_status"`
@@ -75,9 +78,13 @@ type telnyxOrder struct {
 	Type             string         `json:"phone_number_type"`
 	Count            int            `json:"porting_phone_numbers_count"`
 	Numbers          []telnyxNumber `json:"phone_numbers"`
-	CreatedAt        time.Time      `json:"created_at"`
-	UpdatedAt        time.Time      `json:"updated_at"`
-	Documents        struct {
+	CreatedAt        string         `json:"created_at"`
+	UpdatedAt        string         `json:"updated_at"`
+	Configuration    *struct {
+		Connection scalar `json:"connection_id"`
+		E911       scalar `json:"emergency_address_id"`
+	} `json:"phone_number_configuration"`
+	Documents struct {
 		LOA string `json:"loa"`
 	} `json:"documents"`
 	Misc struct {
@@ -98,9 +105,9 @@ type telnyxOrder struct {
 		Status string `json:"messaging_port_status"`
 	} `json:"messaging"`
 	Activation struct {
-		FOC      time.Time `json:"foc_datetime_actual"`
-		FastPort bool      `json:"fast_port_eligible"`
-		Type     string    `json:"activation_type"`
+		FOC      string `json:"foc_datetime_actual"`
+		FastPort bool   `json:"fast_port_eligible"`
+		Type     string `json:"activation_type"`
 	} `json:"activation_settings"`
 }
 
@@ -116,24 +123,25 @@ func (telnyx) read(r *Reader, p *Port, body []byte) (string, error) {
 			Numbers string `json:"phone_numbers_url"`
 		} `json:"meta"`
 	}
-	if err := json.Unmarshal(body, &answer); err != nil {
+	if err := p.decode(body, &answer, func() bool { return answer.Data.ID != "" }); err != nil {
 		return "", err
 	}
 	o := &answer.Data
+	if o.ID == "" {
+		return "", errors.New("the response has no order ID")
+	}
 	p.ID, p.Key, p.Parent, p.Letter = clean(o.ID), clean(o.SupportKey), clean(o.ParentSupportKey), clean(o.Documents.LOA)
 	p.Losing, p.Customer = clean(o.Losing), clean(o.Reference)
 	if p.Customer == "" {
 		p.Customer = clean(o.EndUser.Admin.Entity)
 	}
-	p.Created, p.Updated, p.Partial = o.CreatedAt, o.UpdatedAt, o.Misc.Type == "partial"
+	p.Created, p.Updated, p.Partial = instant(o.CreatedAt), instant(o.UpdatedAt), o.Misc.Type == "partial"
 	p.Billing, _ = international(o.EndUser.Admin.Billing)
 	p.NewBilling, _ = international(o.Misc.NewBilling)
 	if o.Type == "mobile" {
 		p.Type = routing.Mobile
 	}
-	if err := r.status(p, o.Status.Value); err != nil {
-		return "", err
-	}
+	r.status(p, o.Status.Value)
 	for _, d := range o.Status.Details {
 		f, known := telnyxFaults[d.Code]
 		if !known {
@@ -141,10 +149,20 @@ func (telnyx) read(r *Reader, p *Port, body []byte) (string, error) {
 		}
 		if f.Code, f.Text = clean(d.Code), clean(d.Description); p.State == Exception {
 			p.Faults = append(p.Faults, f)
+		} else {
+			p.explain(f)
+		}
+	}
+	if c := o.Configuration; c != nil {
+		p.bind(string(c.Connection), max(o.Count, len(o.Numbers), 1))
+		if c.E911 != "" {
+			p.e911Ordered("emergency address " + string(c.E911))
 		}
 	}
 	if state := telnyxMessaging[o.Messaging.Status]; o.Messaging.Wanted && state != "" {
 		p.Services = append(p.Services, order.Service{Service: "messaging", State: state, Detail: clean(o.Messaging.Status)})
+	} else if o.Messaging.Wanted && o.Messaging.Status != "" {
+		p.unrecognized("messaging status", o.Messaging.Status)
 	}
 	r.telnyxDate(p, o)
 	for i := range o.Numbers {
@@ -180,7 +198,9 @@ func page(list string, number int) (string, error) {
 // (https://developers.telnyx.com/docs/numbers/porting/on-demand-activations).
 func (r *Reader) telnyxDate(p *Port, o *telnyxOrder) {
 	p.Fast, p.Waits = o.Activation.FastPort, o.Activation.Type == "on-demand"
-	if p.Due = wallAt(o.Activation.FOC, r.Zone); p.Due.IsZero() || !o.Activation.FastPort {
+	foc := p.parseFOC(o.Activation.FOC, r.Zone)
+	foc.ambiguous = false // Telnyx always gives the time, and midnight UTC is within its hours
+	if p.setFOC(foc); p.Due.IsZero() || !p.Until.IsZero() || !o.Activation.FastPort {
 		return
 	}
 	hour := 20
@@ -199,6 +219,7 @@ func (p *Port) addTelnyx(n *telnyxNumber) error {
 		return err
 	}
 	p.Numbers = append(p.Numbers, Number{Number: number, Active: n.ActivationStatus == "Active", Out: n.ActivationStatus == "Cancelled" && p.State != Cancelled})
+	p.numberStatus(n.ActivationStatus, telnyxNumberStates)
 	switch n.ActivationStatus {
 	case "Conflict":
 		p.fault(Fault{Code: n.ActivationStatus, Text: number.String() + " is disputed at the registry", Kind: order.ConflictOf})
@@ -226,7 +247,7 @@ func (p *Port) addTelnyxPage(body []byte) (string, error) {
 			Page  int `json:"page_number"`
 		} `json:"meta"`
 	}
-	if err := json.Unmarshal(body, &list); err != nil {
+	if err := p.decode(body, &list, func() bool { return len(list.Data) > 0 && list.Meta.Page > 0 && list.Meta.Pages > 0 }); err != nil {
 		return "", err
 	}
 	for i := range list.Data {

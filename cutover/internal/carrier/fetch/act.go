@@ -1,12 +1,9 @@
 package fetch
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"time"
 
@@ -45,7 +42,7 @@ func (c *Client) Heard(ctx context.Context, id string, since time.Time) (heard b
 		return false, nil
 	}
 	err = c.pages(ctx, id, path, func(_ string, body []byte) (more string, err error) {
-		heard, err = c.account.ReadJobs(body, since)
+		heard, err = c.account.ReadJobs(body, since, time.Now())
 		return "", err
 	})
 	var later *LaterError
@@ -57,8 +54,14 @@ func (c *Client) Heard(ctx context.Context, id string, since time.Time) (heard b
 
 // AnswerPortOut refuses or releases the numbers of a request. Errors as those of Activate.
 func (c *Client) AnswerPortOut(ctx context.Context, id, reason string, release bool) error {
-	one, err := c.account.PortOutAnswer(id, reason, release)
-	return c.change(ctx, []carrier.Request{one}, err)
+	path, err := c.account.FindRejectionCodes(id)
+	var codes []byte
+	if err == nil && !release {
+		ctx, cancel := context.WithTimeout(ctx, extraWithin)
+		codes, _ = c.sendOne(ctx, &carrier.Request{Method: http.MethodGet, Path: path}) // the rejection is sent in any case
+		cancel()
+	}
+	return c.change(ctx, []carrier.Request{c.account.PortOutAnswer(id, reason, release, codes)}, err)
 }
 
 // Activates says whether the carrier activates numbers when it is asked.
@@ -111,27 +114,11 @@ func (c *Client) sendOne(ctx context.Context, one *carrier.Request) ([]byte, err
 	if err != nil {
 		return nil, err
 	}
-	r, err := http.NewRequestWithContext(ctx, one.Method, at.String(), bytes.NewReader(one.Body))
-	if err != nil {
-		return nil, err
+	status, body, err := c.do(ctx, one, at.String())
+	if err == nil && status/100 != 2 && status != one.AlsoRead {
+		return nil, &DeclinedError{c.account.Carrier, status, c.complaint(status, body)}
 	}
-	r.Header.Set("Content-Type", cmp.Or(one.Type, "application/json"))
-	c.identify(r)
-	w, err := c.http.Do(r)
-	if err != nil {
-		return nil, c.silent(err)
-	}
-	defer w.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(w.Body, maxAnswer))
-	switch {
-	case w.StatusCode == http.StatusTooManyRequests || w.StatusCode >= 500:
-		return nil, &LaterError{c.account.Carrier, pause(w.Header.Get("Retry-After"), time.Now()), errors.New(w.Status)}
-	case w.StatusCode < 200 || w.StatusCode > 299:
-		return nil, &DeclinedError{c.account.Carrier, w.StatusCode, carrier.Complaint(body)}
-	case err != nil && one.Then != nil:
-		return nil, c.silent(err)
-	}
-	return body, nil
+	return body, err
 }
 
 // Checks says whether the carrier knows if numbers can be ported to it.

@@ -25,8 +25,10 @@ func TestCarriersActivate(t *testing.T) {
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.Add(9 * time.Hour), "between 6:00 and 20:00 UTC"},
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.AddDate(0, 0, -1), "on 2026-03-03 at the earliest"},
 		{"bandwidth", "+18005550100", "FOC", false, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
-		{"bandwidth", "+12025550100", "FOC", false, due, "no toll-free numbers"},
-		{"sinch", "+12025550100", "CONFIRMED", true, due, "POST /v2/projects/20/orders/portIns/77/activate grp-1 grp-2"},
+		{"bandwidth", "+12025550100", "FOC", false, due, "neither toll-free nor"},
+		{"bandwidth", "+12025550100", "FOC", true, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
+		{"bandwidth", "+12025550100", "FOC", true, due.Add(11 * time.Hour), "between 5:00 and 22:00"},
+		{"sinch", "+12025550100", "CONFIRMED", true, due, "POST /v2/projects/20/orders/portIns/77/activate"},
 		{"sinch", "+12025550100", "CONFIRMED", false, due, "the numbers go together"},
 		{"twilio", "+12025550100", "In Progress", true, due, "activates no order"},
 	} {

@@ -51,13 +51,27 @@ type RefusedError struct {
 
 func (e *RefusedError) Error() string {
 	what := "port order " + e.ID
-	if e.ID == "" {
+	switch e.ID {
+	case "":
 		what = "the question for port-outs"
+	case orderList, webhookSettings:
+		what = "the request for " + e.ID
 	}
-	if e.ID != "" && (e.Status == http.StatusNotFound || e.Status == http.StatusGone) {
+	if e.isOrder() && (e.Status == http.StatusNotFound || e.Status == http.StatusGone) {
 		return fmt.Sprintf("%s has no port order %s; compare the number, and see whether its account is the configured one", e.Carrier, e.ID)
 	}
 	return fmt.Sprintf("%s answers %s to %s", e.Carrier, refusal(e.Status, e.Why), what) + cure(e.Status, e.Why)
+}
+
+// Values of RefusedError.ID for requests that are not about one order.
+const (
+	orderList       = "the order list"
+	webhookSettings = "the webhook settings"
+)
+
+// isOrder reports whether the request was about one order.
+func (e *RefusedError) isOrder() bool {
+	return e.ID != "" && e.ID != orderList && e.ID != webhookSettings
 }
 
 // DeclinedError is a change that a carrier will not make, however often it is asked.

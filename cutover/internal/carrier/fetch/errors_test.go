@@ -31,8 +31,8 @@ func TestWhatPeopleReadOfBrokenAnswers(t *testing.T) {
 			"telnyx answers with a web page; see whether url in carriers.accounts is that of its API", "telnyx answers with a web page; see whether url in carriers.accounts is that of its API"},
 		{200, "", "", "telnyx gives an empty answer; ask again, and see whether url in carriers.accounts is that of its API", "telnyx gives an empty answer; ask again, and see whether url in carriers.accounts is that of its API"},
 		{200, "", `{"data":[{"id`, "telnyx breaks off its answer after 13 bytes; ask again", "telnyx breaks off its answer after 13 bytes; ask again"},
-		{200, "", `{"data":{"id":"77","status":{"value":"asleep"},"phone_numbers":[{"phone_number":"+12025550100"}]}}`,
-			`port order 77 of telnyx: its status "asleep" is not known; say what it means in states of this carrier in the configuration`,
+		{200, "", `{"data":{"id":"77","status":{"value":"asleep"},"phone_numbers":[{"phone_number":"n/a"}]}}`,
+			`port order 77 of telnyx: one of its numbers is no E.164 number`,
 			`telnyx answers otherwise than its API is known to (no object is expected at "data"); see whether type and url in carriers.accounts are right`},
 	} {
 		client := client(t, "telnyx", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -9,6 +9,8 @@
 package fetch
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +18,8 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -31,6 +35,10 @@ type Account struct {
 	User     string // with Password, by HTTP basic authentication
 	Password string
 	Token    string // instead of these: a bearer token
+
+	// OAuth client credentials take precedence over the others.
+	ClientID, ClientSecret string
+	TokenURL               string // default: the carrier's own, unless URL is another API's
 }
 
 // Client asks one carrier. It is safe for use by many goroutines.
@@ -38,6 +46,7 @@ type Client struct {
 	account Account
 	base    *url.URL
 	http    *http.Client
+	tokens  *tokenCache // nil without OAuth
 }
 
 const (
@@ -46,22 +55,39 @@ const (
 	maxAnswers   = 500              // pages of one order
 	patience     = 10 * time.Second // a carrier that wants a longer pause is asked another time
 	tries        = 4
+	extraWithin  = 4 * time.Second // bounds a request that must not delay the one that matters
 )
 
 // New makes a Client; nothing is asked yet.
 func New(a Account) (*Client, error) {
-	base, err := url.Parse(a.URL)
-	if err != nil || base.Host == "" || base.User != nil || base.RawQuery != "" || base.Scheme != "https" && base.Scheme != "http" {
-		return nil, fmt.Errorf("%.80q is no address of an API; write https://host/path", a.URL)
-	}
-	if base.Scheme == "http" && !local(base.Hostname()) {
-		return nil, fmt.Errorf("%s: credentials would travel in the clear; write https://", base)
+	base, err := parseURL(a.URL)
+	if err != nil {
+		return nil, err
 	}
 	base.Path = strings.TrimRight(base.Path, "/") + "/"
+	a.TenDigits = slices.Contains([]string{"api", "v1", "v1.0"}, path.Base(base.Path))
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.MaxIdleConnsPerHost, transport.IdleConnTimeout = 2, 30*time.Second
-	return &Client{a, base, &http.Client{Transport: transport, Timeout: answerWithin,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}, nil
+	c := &Client{account: a, base: base, http: &http.Client{Transport: transport, Timeout: answerWithin,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+	if a.ClientID != "" {
+		if c.tokens, err = newTokenCache(&a); err != nil {
+			return nil, err
+		}
+	}
+	return c, nil
+}
+
+// parseURL parses a URL to which credentials may be sent.
+func parseURL(text string) (*url.URL, error) {
+	u, err := url.Parse(text)
+	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Scheme != "https" && u.Scheme != "http" {
+		return nil, fmt.Errorf("%.80q is no address of an API; write https://host/path", text)
+	}
+	if u.Scheme == "http" && !local(u.Hostname()) {
+		return nil, fmt.Errorf("%s: credentials would travel in the clear; write https://", u)
+	}
+	return u, nil
 }
 
 func local(host string) bool {
@@ -80,7 +106,40 @@ func (c *Client) Port(ctx context.Context, id string) (*carrier.Port, error) {
 		return nil, err
 	}
 	p := &carrier.Port{ID: id}
-	return p, c.pages(ctx, id, path, func(_ string, body []byte) (string, error) { return c.account.Read(p, body) })
+	if err := c.pages(ctx, id, path, func(_ string, body []byte) (string, error) { return c.account.Read(p, body) }); err != nil {
+		return p, err
+	}
+	if more := p.Supplement(); more != nil {
+		ctx, cancel := context.WithTimeout(ctx, extraWithin)
+		defer cancel()
+		var later *LaterError
+		if err := c.send(ctx, []carrier.Request{*more}); errors.As(err, &later) {
+			return p, err
+		}
+	}
+	return p, nil
+}
+
+// ListsOrders reports whether the carrier lists port orders.
+func (c *Client) ListsOrders() bool { return c.account.ListsOrders() }
+
+// Orders lists the port orders of the account. ListsOrders must be true. Errors as those of Port.
+func (c *Client) Orders(ctx context.Context) (all []carrier.Listed, err error) {
+	seen := map[string]bool{}
+	err = c.pages(ctx, orderList, c.account.FindOrders(), func(_ string, body []byte) (string, error) {
+		page, more, err := c.account.ReadOrders(body)
+		before := len(all)
+		for _, o := range page {
+			if !seen[o.ID] { // a new order shifts the pages
+				seen[o.ID], all = true, append(all, o)
+			}
+		}
+		if len(all) == before {
+			more = ""
+		}
+		return more, err
+	})
+	return all, err
 }
 
 // Comments asks what was written at an order; a carrier whose API has none answers nothing.
@@ -174,40 +233,70 @@ func (c *Client) patient(ctx context.Context, id, at string) ([]byte, error) {
 	}
 }
 
-// identify says who asks.
-func (c *Client) identify(r *http.Request) {
-	r.Header.Set("Accept", "application/json, application/xml;q=0.9")
-	r.Header.Set("User-Agent", "sipedge")
-	if c.account.Token != "" {
-		r.Header.Set("Authorization", "Bearer "+c.account.Token)
-	} else if c.account.User != "" {
-		r.SetBasicAuth(c.account.User, c.account.Password)
+// do sends one request and returns the status and body of the response. A rejected OAuth token is
+// replaced once. 429 and 5xx are returned as *LaterError.
+func (c *Client) do(ctx context.Context, one *carrier.Request, at string) (status int, body []byte, err error) {
+	for rejected := ""; ; {
+		r, err := http.NewRequestWithContext(ctx, one.Method, at, bytes.NewReader(one.Body))
+		if err != nil {
+			return 0, nil, err
+		}
+		r.Header.Set("Accept", c.account.MediaType())
+		r.Header.Set("User-Agent", "sipedge")
+		if len(one.Body) > 0 {
+			r.Header.Set("Content-Type", cmp.Or(one.Type, "application/json"))
+		}
+		token, err := c.authorize(r, rejected)
+		if err != nil {
+			return 0, nil, err
+		}
+		w, err := c.http.Do(r)
+		if err != nil {
+			return 0, nil, c.silent(err)
+		}
+		body, err := io.ReadAll(io.LimitReader(w.Body, maxAnswer+1))
+		_ = w.Body.Close()
+		switch succeeded := w.StatusCode/100 == 2; {
+		case w.StatusCode == http.StatusUnauthorized && token != "" && rejected == "":
+			rejected = token
+			continue
+		case temporary(w.StatusCode):
+			return 0, nil, c.later(w, time.Now())
+		case succeeded && err != nil && (one.Method == http.MethodGet || one.Then != nil): // a change has been made, whatever the body says
+			return 0, nil, c.silent(err)
+		case succeeded && len(body) > maxAnswer:
+			return 0, nil, fmt.Errorf("%s answers with more than %d MiB", c.account.Carrier, maxAnswer>>20)
+		}
+		return w.StatusCode, body, nil
 	}
 }
 
 func (c *Client) ask(ctx context.Context, id, at string) ([]byte, error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, at, nil)
-	if err != nil {
-		return nil, err
+	status, body, err := c.do(ctx, &carrier.Request{Method: http.MethodGet}, at)
+	if err == nil && status != http.StatusOK && status != http.StatusNoContent { // Bandwidth has no notes at an order
+		return nil, &RefusedError{c.account.Carrier, id, status, c.complaint(status, body)}
 	}
-	c.identify(r)
-	w, err := c.http.Do(r)
-	if err != nil {
-		return nil, c.silent(err)
+	return body, err
+}
+
+// complaint returns the carrier's explanation of an error status.
+func (c *Client) complaint(status int, body []byte) string {
+	why := carrier.Complaint(body)
+	if a := &c.account; status == http.StatusUnauthorized && a.Kind == "bandwidth" && c.tokens == nil && a.Token == "" {
+		return strings.TrimPrefix(why+"; Bandwidth retired API passwords on 2026-12-02: use client_id and client_secret", "; ")
 	}
-	defer w.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(w.Body, maxAnswer+1))
-	switch {
-	case w.StatusCode == http.StatusTooManyRequests || w.StatusCode >= 500:
-		return nil, &LaterError{c.account.Carrier, pause(w.Header.Get("Retry-After"), time.Now()), errors.New(w.Status)}
-	case w.StatusCode != http.StatusOK && w.StatusCode != http.StatusNoContent: // Bandwidth has no notes at an order
-		return nil, &RefusedError{c.account.Carrier, id, w.StatusCode, carrier.Complaint(body)}
-	case err != nil:
-		return nil, c.silent(err)
-	case len(body) > maxAnswer:
-		return nil, fmt.Errorf("%s answers with more than %d MiB", c.account.Carrier, maxAnswer>>20)
+	return why
+}
+
+func temporary(status int) bool { return status == http.StatusTooManyRequests || status >= 500 }
+
+// later converts a temporary error response. Telnyx gives its pause in X-Ratelimit-Reset.
+func (c *Client) later(w *http.Response, now time.Time) error {
+	after := w.Header.Get("Retry-After")
+	if after == "" && w.StatusCode == http.StatusTooManyRequests && c.account.Kind == "telnyx" {
+		after = w.Header.Get("X-Ratelimit-Reset")
 	}
-	return body, nil
+	return &LaterError{c.account.Carrier, pause(after, now), errors.New(w.Status)}
 }
 
 // pause reads Retry-After: seconds or a date (RFC 9110 section 10.2.3).

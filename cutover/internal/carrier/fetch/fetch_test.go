@@ -18,7 +18,11 @@ func client(t *testing.T, kind string, api http.Handler) *Client {
 	t.Helper()
 	server := httptest.NewServer(api)
 	t.Cleanup(server.Close)
-	c, err := New(Account{Reader: carrier.Reader{Carrier: kind, Kind: kind, Account: "20", Zone: time.UTC}, URL: server.URL + "/v2", User: "api", Password: "secret"})
+	a := Account{Reader: carrier.Reader{Carrier: kind, Kind: kind, Account: "20", Zone: time.UTC, Zones: time.LoadLocation}, URL: server.URL + "/v2", User: "api", Password: "secret"}
+	if kind == "bandwidth" {
+		a.Token = "secret"
+	}
+	c, err := New(a)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,13 +95,15 @@ func TestCommentsOfPortDesks(t *testing.T) {
 
 // A carrier's answer leads nowhere else, and has an end.
 func TestAnswersThatLeadAstray(t *testing.T) {
+	elsewhere := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("a request went to another server") }))
+	defer elsewhere.Close()
 	for name, c := range map[string]struct {
 		answer http.HandlerFunc
 		says   string
 	}{
 		"redirect": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "answers 302"},
 		"another host": {func(w http.ResponseWriter, _ *http.Request) {
-			fmt.Fprint(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1},"meta":{"phone_numbers_url":"http://192.0.2.1/numbers"}}`)
+			fmt.Fprintf(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1},"meta":{"phone_numbers_url":"%s/numbers"}}`, elsewhere.URL)
 		}, "at another host"},
 		"no end": {func(w http.ResponseWriter, r *http.Request) {
 			if strings.Contains(r.URL.Path, "porting_phone_numbers") {

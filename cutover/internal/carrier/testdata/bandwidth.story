@@ -59,3 +59,38 @@ is FAILED ->
 	{"event":"cancel_asked","by":"bandwidth","reason":"bandwidth: the order is FAILED"}
 	{"event":"cancel_confirmed"}
 	= cancelled
+
+# A toll-free order that is not a draft is validated first.
+new order
+is VALIDATE_TFNS ->
+	{"event":"advanced","to":"draft"}
+	{"event":"advanced","to":"validating"}
+	{"event":"account_checked","state":"pending"}
+	= validating, account pending
+is INVALID_TFNS | fault=7642:spare status | fault=7643:unavailable status ->
+	{"event":"account_checked","state":"failed","detail":"bandwidth: 7642: spare status, 7643: unavailable status"}
+	= validating, account failed
+is VALIDATE_TFNS ->
+	{"event":"account_checked","state":"pending"}
+	= validating, account pending
+is CANCELLED | fault=7205:Telephone number is already being processed on another order ->
+	{"event":"cancel_asked","by":"bandwidth","reason":"bandwidth: the order is CANCELLED: 7205: Telephone number is already being processed on another order"}
+	{"event":"cancel_confirmed"}
+	= cancelled, account pending
+
+# An unknown status changes nothing, and the order follows again afterward.
+new order
+is SUBMITTED ->
+	{"event":"advanced","to":"draft"}
+	{"event":"loa_signed","loa":{"version":"bandwidth:","signed":"2026-02-01T13:37:06Z"}}
+	{"event":"advanced","to":"validating"}
+	{"event":"advanced","to":"submitted"}
+	{"event":"account_checked","state":"pending"}
+	= submitted, account pending
+is ON_HOLD ->
+	but: bandwidth reports an unknown status "ON_HOLD"; check the order in the carrier's portal, and map the status under states in carriers.accounts
+	= submitted, account pending
+is FOC | due=2026-03-03T00:00:00Z ->
+	{"event":"account_checked","state":"validated"}
+	{"event":"foc_received","foc":{"version":"2026-03-03T05:00:00Z/2026-03-04T04:59:59Z","due":{"local":"2026-03-03T00:00:00","zone":"America/New_York","utc":"2026-03-03T05:00:00Z"},"until":{"local":"2026-03-03T23:59:59","zone":"America/New_York","utc":"2026-03-04T04:59:59Z"}}}
+	= foc_confirmed, account validated, due 2026-03-03 00:00 America/New_York (05:00Z)

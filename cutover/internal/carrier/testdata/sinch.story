@@ -24,10 +24,11 @@ is PENDING | 0=PENDING | 1=REJECTED ->
 	{"event":"loa_signed","loa":{"version":"sinch:","signed":"2026-02-20T12:00:00Z"}}
 	{"event":"advanced","to":"validating"}
 	{"event":"advanced","to":"submitted"}
-	{"event":"account_checked","state":"pending"}
+	{"event":"account_checked","state":"failed","detail":"sinch: REJECTED +12025550101: PIN does not match"}
 	{"event":"exception_raised","exception":{"kind":"rejected","side":"losing","reason":"sinch: REJECTED +12025550101: PIN does not match"}}
-	= rejected, account pending, open rejected
+	= rejected, account failed, open rejected
 is PENDING | 1=PENDING ->
+	{"event":"account_checked","state":"pending"}
 	{"event":"advanced","to":"submitted"}
 	= submitted, account pending
 is PENDING_CANCELATION ->
@@ -36,3 +37,7 @@ is PENDING_CANCELATION ->
 is CANCELED | 0=CANCELED | 1=CANCELED ->
 	{"event":"cancel_confirmed"}
 	= cancelled, account pending
+new order
+is ORDER_BUILDING ->
+	{"event":"advanced","to":"draft"}
+	= draft

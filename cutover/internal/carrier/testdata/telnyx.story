@@ -68,7 +68,7 @@ is exception | fault=ACCOUNT_NUMBER_MISMATCH:The account number is not that of t
 	{"event":"exception_raised","exception":{"kind":"rejected","side":"losing","reason":"telnyx: ACCOUNT_NUMBER_MISMATCH: The account number is not that of the CSR; correct the account number"}}
 	= rejected, account failed, open rejected
 is exception | fault=PASSCODE_PIN_INVALID:Invalid PIN | fault=POSTAL_CODE_MISMATCH:Other ZIP ->
-	{"event":"account_checked","state":"failed","detail":"telnyx: PASSCODE_PIN_INVALID: Invalid PIN; correct the PIN"}
+	{"event":"account_checked","state":"failed","detail":"telnyx: PASSCODE_PIN_INVALID: Invalid PIN; correct the PIN, POSTAL_CODE_MISMATCH: Other ZIP; correct the postal code"}
 	{"event":"exception_raised","exception":{"kind":"rejected","side":"losing","reason":"telnyx: PASSCODE_PIN_INVALID: Invalid PIN; correct the PIN, POSTAL_CODE_MISMATCH: Other ZIP; correct the postal code"}}
 	= rejected, account failed, open rejected
 is in-process ->
