@@ -20,6 +20,7 @@ type checkCmd struct {
 func (c *checkCmd) Help() string {
 	return `Lists every mistake in the file at once. A file without any is then held against this machine and its Redis: an edge
 starts while Redis is away, so that is a warning; a Redis that answers and will not do ends with exit code 3.
+Every Redis command that the edge needs is tried, without writing anything.
 Unknown addresses that tried to call the edge are named, each with the line that lets it in.`
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -53,6 +54,17 @@ func around(ctx context.Context, cfg *configs.Edge) (warnings []string, err erro
 	if weak != "" {
 		warnings = append(warnings, weak)
 	}
+	probes := edgeProbes
+	if cfg.Limits.Shared {
+		probes = slices.Concat(probes, limitProbes)
+	}
+	if err := tryCommands(ctx, rdb, cfg.Redis.Prefix, probes); err != nil {
+		return warnings, err
+	}
+	// Only the writer may send ROLE, but no cutover settles on a server that lacks it.
+	if err := rdb.Do(ctx, "role").Err(); err != nil && !redis.HasErrorPrefix(err, "NOPERM") {
+		return warnings, fmt.Errorf("%w\nrejected commands: ROLE", &feed.AwayError{Address: feed.Address(rdb), Err: err})
+	}
 	return warnings, writes(ctx, cfg)
 }
 
@@ -86,7 +98,7 @@ func suits(ctx context.Context, rdb redis.UniversalClient, c configs.Redis) (wea
 	return weak, nil
 }
 
-// writes says whether the writer's credential is let in, where there is one.
+// writes says whether the writer's credential is let in and has its rights, where there is one.
 func writes(ctx context.Context, cfg *configs.Edge) error {
 	options, own, err := cfg.Redis.WriterOptions()
 	if err != nil || !own {
@@ -94,7 +106,10 @@ func writes(ctx context.Context, cfg *configs.Edge) error {
 	}
 	rdb := redis.NewUniversalClient(server.WithBulkTimeouts(options))
 	defer rdb.Close()
-	if err := feed.Reach(ctx, rdb, reachWithin); err != nil {
+	if err = feed.Reach(ctx, rdb, reachWithin); err == nil {
+		err = tryCommands(ctx, rdb, cfg.Redis.Prefix, writerProbes)
+	}
+	if err != nil {
 		return fmt.Errorf("redis.writer: %w", err)
 	}
 	return nil
