@@ -2,26 +2,81 @@ package sdp
 
 import (
 	"bytes"
+	"slices"
+	"strconv"
 	"strings"
 )
 
-// Find says where in a body of a content type a description lies: the whole of
-// application/sdp, or the first part of that type in a multipart (RFC 5621), as
-// carriers send it beside ISUP or a location. ok is false when there is none.
+// Find returns the position of the first description in a body: all of an application/sdp
+// body, or a part of that type at any depth of a multipart body (RFC 5621), as carriers
+// send it beside ISUP or a location. ok is false if there is none.
 func Find(contentType, body []byte) (from, to int, ok bool) {
-	media, params, _ := strings.Cut(string(contentType), ";")
-	media = strings.TrimSpace(media)
-	switch {
-	case len(body) == 0:
-		return 0, 0, false
-	case strings.EqualFold(media, "application/sdp"):
-		return 0, len(body), true
-	case len(media) > 10 && strings.EqualFold(media[:10], "multipart/"):
-		if boundary := boundaryOf(params); boundary != "" {
-			return part(body, boundary)
+	isSDP, boundary := parseContentType(contentType)
+	if isSDP {
+		return 0, len(body), len(body) > 0
+	}
+	for _, p := range scanParts(body, boundary) {
+		if p.sdp {
+			return p.from, p.to, true
 		}
 	}
 	return 0, 0, false
+}
+
+// Replace appends body to dst with every description in it replaced by what change
+// appends; n counts the descriptions from 0. Content-Length headers of enclosing parts are
+// corrected, and all other bytes are copied. If there is no description, found is false
+// and nothing is appended.
+func Replace(dst, contentType, body []byte, change func(n int, description, dst []byte) []byte) (out []byte, found bool) {
+	isSDP, boundary := parseContentType(contentType)
+	if isSDP && len(body) > 0 {
+		return change(0, body, dst), true
+	}
+	type splice struct {
+		from, to int
+		text     []byte
+	}
+	parts := scanParts(body, boundary)
+	var splices []splice
+	for _, p := range parts {
+		if p.sdp {
+			splices = append(splices, splice{p.from, p.to, change(len(splices), body[p.from:p.to], nil)})
+		}
+	}
+	if len(splices) == 0 {
+		return dst, false
+	}
+	// Innermost parts first, because the number of digits in a length can change too.
+	for _, p := range slices.Backward(parts) {
+		if p.lengthTo == 0 {
+			continue
+		}
+		growth := 0
+		for _, s := range splices {
+			if s.from >= p.from && s.to <= p.to {
+				growth += len(s.text) - (s.to - s.from)
+			}
+		}
+		if n, ok := number(body[p.lengthFrom:p.lengthTo]); ok && growth != 0 {
+			splices = append(splices, splice{p.lengthFrom, p.lengthTo, strconv.AppendInt(nil, int64(max(0, n+growth)), 10)})
+		}
+	}
+	slices.SortFunc(splices, func(a, b splice) int { return a.from - b.from })
+	at := 0
+	for _, s := range splices {
+		dst, at = append(append(dst, body[at:s.from]...), s.text...), s.to
+	}
+	return append(dst, body[at:]...), true
+}
+
+// parseContentType reports whether a type is SDP, and returns its boundary if it is multipart.
+func parseContentType(value []byte) (isSDP bool, boundary string) {
+	media, params, _ := bytes.Cut(value, []byte(";"))
+	media = bytes.TrimSpace(media)
+	if len(media) > 10 && is(media[:10], "multipart/") {
+		return false, boundaryOf(string(params))
+	}
+	return is(media, "application/sdp"), ""
 }
 
 // boundaryOf is the boundary parameter of a multipart type.
@@ -57,62 +112,4 @@ func cutParam(s string) (one, rest string) {
 		}
 	}
 	return s, ""
-}
-
-// maxParts bounds the parts of a multipart that are looked at.
-const maxParts = 16
-
-// part finds the first part of type application/sdp.
-func part(body []byte, boundary string) (from, to int, ok bool) {
-	mark := []byte("--" + boundary)
-	at := bytes.Index(body, mark)
-	for range maxParts {
-		if at < 0 {
-			return 0, 0, false
-		}
-		head := at + len(mark)
-		next := bytes.Index(body[head:], mark)
-		if next < 0 {
-			return 0, 0, false
-		}
-		next += head
-		if f, t, ok := content(body, head, next); ok {
-			return f, t, true
-		}
-		at = next
-	}
-	return 0, 0, false
-}
-
-// content is the body of the part between two boundaries, when it is SDP: its
-// headers end with an empty line, and the line end before the next boundary
-// belongs to that (RFC 2046 section 5.1.1).
-func content(body []byte, from, to int) (int, int, bool) {
-	rest := body[from:to]
-	_, _, rest = cutLine(rest) // what is left of the boundary's own line
-	found := false
-	for len(rest) > 0 {
-		var line []byte
-		line, _, rest = cutLine(rest)
-		if len(line) == 0 {
-			break
-		}
-		name, value, _ := bytes.Cut(line, colon)
-		if n := bytes.TrimSpace(name); is(n, "Content-Type") || is(n, "c") {
-			media, _, _ := bytes.Cut(value, []byte(";"))
-			found = is(bytes.TrimSpace(media), "application/sdp")
-		}
-	}
-	if !found || len(rest) == 0 {
-		return 0, 0, false
-	}
-	end := to
-	if end > 0 && body[end-1] == '\n' {
-		end--
-		if end > 0 && body[end-1] == '\r' {
-			end--
-		}
-	}
-	start := to - len(rest)
-	return start, max(start, end), true
 }

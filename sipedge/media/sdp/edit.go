@@ -3,6 +3,7 @@ package sdp
 import (
 	"bytes"
 	"net/netip"
+	"slices"
 	"strconv"
 )
 
@@ -13,6 +14,14 @@ type Place struct {
 	Addr   netip.Addr // ours, where it is another one than Edit.Addr
 	RTP    uint16
 	RTCP   uint16
+
+	Security *Security // nil leaves the m-line's profile and keys unchanged
+}
+
+// Security replaces the RTP profile and all key exchange lines of an m-line.
+type Security struct {
+	Secure bool     // RTP/SAVP(F) instead of RTP/AVP(F); other protocols are not changed
+	Crypto []string // values of the a=crypto lines to write
 }
 
 // Edit is what changes in a description on its way through.
@@ -23,6 +32,9 @@ type Edit struct {
 	// Hide drops what else the description says about the writer's addresses:
 	// lines of free text and unknown attributes in which one of them stands.
 	Hide bool
+
+	StripKeys     bool   // removes key exchange lines at the session level
+	VersionOffset uint32 // added to the session version in the o= line
 }
 
 // Append appends the description that Read has understood, as changed by e.
@@ -36,7 +48,8 @@ type Edit struct {
 //	                left out: other addresses for the same stream (RFC 4570, RFC 6947)
 //	a=group:BUNDLE  left out: here every m-line has ports of its own
 //
-// Everything else, keys and fingerprints among it, is copied byte for byte.
+// Everything else is copied byte for byte, including keys and fingerprints unless
+// StripKeys or a Place's Security is set.
 func (d *Description) Append(dst []byte, e *Edit) []byte {
 	w := writer{d: d, e: e, dst: dst, at: -1}
 	for rest := d.body; len(rest) > 0; {
@@ -45,6 +58,7 @@ func (d *Description) Append(dst []byte, e *Edit) []byte {
 		w.line(line, end)
 	}
 	w.connection()
+	w.keys()
 	return w.dst
 }
 
@@ -56,6 +70,8 @@ type writer struct {
 
 	lacks bool   // the m-line needs a connection of its own, which the writer has not given it
 	end   []byte // how the m-line ended
+
+	crypto []string // a=crypto values still to be written for the m-line
 }
 
 func (w *writer) place() (p Place) {
@@ -68,6 +84,12 @@ func (w *writer) place() (p Place) {
 func (w *writer) line(line, end []byte) {
 	if kind(line) != 'i' { // which comes first (RFC 8866 section 5)
 		w.connection()
+	}
+	if k := kind(line); k == 'a' || k == 'm' || k == 0 {
+		w.keys()
+	}
+	if w.stripsKeys() && isKeyExchange(line) {
+		return
 	}
 	from := len(w.dst)
 	switch kind(line) {
@@ -119,6 +141,45 @@ func (w *writer) connection() {
 	w.dst = append(w.dst, w.end...)
 }
 
+// keys writes the m-line's new crypto attributes.
+func (w *writer) keys() {
+	if len(w.crypto) == 0 {
+		return
+	}
+	end := w.end
+	if len(end) == 0 {
+		end = []byte("\r\n")
+	}
+	if w.dst[len(w.dst)-1] != '\n' {
+		w.dst = append(w.dst, end...)
+	}
+	for _, value := range w.crypto {
+		w.dst = append(append(append(w.dst, "a=crypto:"...), value...), end...)
+	}
+	w.crypto = nil
+}
+
+func (w *writer) stripsKeys() bool {
+	if w.at < 0 || w.at >= len(w.e.Media) {
+		return w.e.StripKeys
+	}
+	return w.e.Media[w.at].Security != nil
+}
+
+// keyAttributes carry keys or negotiate encryption: SDES, MIKEY, DTLS, ZRTP, cryptex, and
+// capability negotiation (RFC 5939), which can wrap any of them.
+var keyAttributes = [...]string{
+	"crypto", "key-mgmt", "fingerprint", "setup", "tls-id", "zrtp-hash", "cryptex", "tcap", "acap", "pcfg", "acfg",
+}
+
+func isKeyExchange(line []byte) bool {
+	if kind(line) != 'a' {
+		return kind(line) == 'k'
+	}
+	name, _ := attribute(line)
+	return slices.ContainsFunc(keyAttributes[:], func(a string) bool { return is(name, a) })
+}
+
 // addr is our address where we are.
 func (w *writer) addr() netip.Addr {
 	if a := w.place().Addr; a.IsValid() {
@@ -150,7 +211,7 @@ func (w *writer) address(zeros bool) {
 func (w *writer) origin(line []byte) {
 	b := line[2:]
 	w.dst = append(w.dst, "o="...)
-	for range 3 {
+	for i := range 3 {
 		var f []byte
 		f, b = word(b)
 		if len(f) == 0 {
@@ -158,6 +219,11 @@ func (w *writer) origin(line []byte) {
 		}
 		if w.tells(f) {
 			f = []byte("-")
+		}
+		if i == 2 && w.e.VersionOffset != 0 {
+			if version, err := strconv.ParseUint(string(f), 10, 64); err == nil {
+				f = strconv.AppendUint(nil, version+uint64(w.e.VersionOffset), 10)
+			}
 		}
 		w.dst = append(append(w.dst, f...), ' ')
 	}
@@ -173,6 +239,18 @@ func (w *writer) media(line []byte) {
 		w.dst = append(w.dst, '0')
 	} else {
 		w.dst = strconv.AppendUint(w.dst, uint64(p.RTP), 10)
+	}
+	if m := &w.d.Media[w.at]; p.Security != nil && m.Carriage == RTP && !m.DTLS() {
+		_, rest = word(rest)
+		profile := " RTP/AVP"
+		if p.Security.Secure {
+			profile = " RTP/SAVP"
+		}
+		w.dst = append(w.dst, profile...)
+		if is(m.Proto[len(m.Proto)-1:], "F") {
+			w.dst = append(w.dst, 'F')
+		}
+		w.crypto = p.Security.Crypto
 	}
 	w.dst = append(w.dst, rest...)
 }

@@ -69,7 +69,7 @@ func (d *Description) media(line []byte) error {
 	if n := len(d.Media); n < cap(d.Media) {
 		d.Media = d.Media[:n+1]
 		m = &d.Media[n]
-		*m = Media{Formats: m.Formats[:0], types: m.types[:0]}
+		*m = Media{Formats: m.Formats[:0], Crypto: m.Crypto[:0], types: m.types[:0]}
 	} else {
 		d.Media = append(d.Media, Media{})
 		m = &d.Media[n]
@@ -149,6 +149,8 @@ func (d *Description) attribute(m *Media, line []byte) {
 		m.Suppress = is(first, "on")
 	case is(name, "rtpmap"):
 		m.rtpmap(value)
+	case is(name, "crypto"):
+		m.Crypto = append(m.Crypto, value)
 	}
 }
 

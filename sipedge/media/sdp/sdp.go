@@ -66,6 +66,7 @@ type Media struct {
 	Direction Direction
 	Suppress  bool // a=silenceSupp:on: may stop sending in silence
 	Formats   []quality.Format
+	Crypto    [][]byte // values of its a=crypto lines (RFC 4568)
 
 	types []uint8 // of the fmt list
 	conn  bool    // has a c-line of its own
@@ -74,6 +75,11 @@ type Media struct {
 // Held says whether the writer has put the stream on hold in the style of RFC
 // 2543: a connection address of all zeros.
 func (m *Media) Held() bool { return m.Addr.IsValid() && m.Addr.IsUnspecified() }
+
+// DTLS reports whether the m-line's keys are exchanged by DTLS (RFC 5764).
+func (m *Media) DTLS() bool {
+	return m.Secure && !is(m.Proto, "RTP/SAVP") && !is(m.Proto, "RTP/SAVPF")
+}
 
 // Live says whether an m-line is in use.
 func (m *Media) Live() bool { return m.Port != 0 }
