@@ -1,9 +1,11 @@
 package media
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/speakops/sipedge/sipedge/media/quality"
@@ -12,7 +14,19 @@ import (
 
 // What a session needs to go on after a planned restart: its ports, and whom
 // they are locked to. Offers under way are not kept, and meters begin anew.
-const keepVersion = 1
+const (
+	keepVersion = 1
+	// keepVersionSealed adds SRTP keys. It is written only for sessions that need it,
+	// because earlier releases cannot read it.
+	keepVersionSealed = 2
+)
+
+// Layout of a kept session's flags. Earlier releases read only keptUp.
+const (
+	keptUp          = 1
+	keptPolicyShift = 1 // 2 bits
+	keptModeShift   = 3 // 3 bits: the caller's srtpMode
+)
 
 // Bounds of what is kept: a dialog record has 2 KB for everything.
 const (
@@ -35,28 +49,46 @@ const (
 	keptLocked = 1 << iota
 	keptNAT
 	keptMute
+	keptAsymmetric
 )
 
 // ErrNotKept means that bytes are no session of a known version.
 var ErrNotKept = errors.New("media: not a kept session")
 
-// Append appends what Restore needs.
+// Append appends what Restore needs. SRTP keys are encrypted by Options.Sealer.
 func (s *Session) Append(dst []byte) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	dst = append(dst, keepVersion, flag(s.up, 1))
+	sealed := s.relay.o.Sealer != nil && (s.side[0].version.Offset > 0 || s.side[1].version.Offset > 0 ||
+		slices.ContainsFunc(s.lines, func(st *stream) bool { return st != nil && st.keyed() }))
+	version, room := byte(keepVersion), 0
+	if sealed {
+		version, room = keepVersionSealed, maxKeptKeyed
+	}
+	dst = append(dst, version, flag(s.up, keptUp)|byte(s.policy())<<keptPolicyShift|byte(s.side[quality.Caller].mode)<<keptModeShift)
 	for end := range s.side {
 		dst = appendAddr(dst, netip.AddrPortFrom(s.side[end].Addr, 0))
 	}
+	head := len(dst)
+	var keys []byte
 	for i, st := range s.lines[:min(len(s.lines), maxKept)] {
-		if st == nil {
+		if st == nil || st.keyed() && room == 0 {
 			continue
+		}
+		if st.keyed() {
+			room--
 		}
 		st.mu.Lock()
 		if st.agreed {
 			dst = st.append(append(dst, byte(i)), [2]netip.Addr{s.side[0].Addr, s.side[1].Addr})
+			if sealed {
+				keys = st.appendKeys(keys)
+			}
 		}
 		st.mu.Unlock()
+	}
+	if sealed {
+		dst = slices.Insert(dst, head, s.appendSealed(nil, keys)...)
 	}
 	return dst
 }
@@ -76,7 +108,7 @@ func (st *stream) append(dst []byte, session [2]netip.Addr) []byte {
 		sd := &st.side[end]
 		dst = binary.BigEndian.AppendUint16(dst, sd.even)
 		for _, l := range [...]*latch{&sd.rtp.latch, &sd.rtcp.latch} {
-			dst = append(dst, flag(l.locked, keptLocked)|flag(l.nat, keptNAT)|flag(l.mute, keptMute))
+			dst = append(dst, flag(l.locked, keptLocked)|flag(l.nat, keptNAT)|flag(l.mute, keptMute)|flag(l.asymmetric, keptAsymmetric))
 			dst = appendAddr(dst, l.signalled)
 			dst = appendAddr(dst, l.source)
 		}
@@ -115,13 +147,22 @@ func appendAddr(dst []byte, a netip.AddrPort) []byte {
 // stream whose ports are gone is left out, and err says so.
 func (r *Relay) Restore(owner any, caller, callee Side, kept []byte) (s *Session, err error) {
 	k := keptBytes{rest: kept}
-	if k.byte() != keepVersion {
+	version, flags := k.byte(), k.byte()
+	if version != keepVersion && version != keepVersionSealed {
 		return nil, ErrNotKept
 	}
-	up := k.byte()&1 != 0
+	up := flags&keptUp != 0
+	callee.SRTP, caller.mode = SRTPPolicy(flags>>keptPolicyShift&3), srtpMode(flags>>keptModeShift&7)
+	caller.version.Sent, callee.version.Sent = true, true
 	caller.Addr, callee.Addr = k.addr().Addr(), k.addr().Addr()
 	if k.bad || !r.has(caller.Addr) || !r.has(callee.Addr) {
 		return nil, ErrNotKept
+	}
+	var keys *bytes.Reader
+	if version == keepVersionSealed {
+		if keys, err = r.openSealed(&k, &caller, &callee); err != nil {
+			return nil, err
+		}
 	}
 	if s, err = r.Session(owner, caller, callee); err != nil {
 		return nil, err
@@ -131,7 +172,7 @@ func (r *Relay) Restore(owner any, caller, callee Side, kept []byte) (s *Session
 	var failed error
 	for len(k.rest) > 0 && !k.bad {
 		i := int(k.byte())
-		st, err := r.restoreStream(&k, [2]netip.Addr{caller.Addr, callee.Addr}, up)
+		st, err := r.restoreStream(&k, keys, &s.side, up)
 		if i >= maxKept || k.bad {
 			failed = ErrNotKept
 			if st != nil {
@@ -155,26 +196,30 @@ func (r *Relay) Restore(owner any, caller, callee Side, kept []byte) (s *Session
 	return s, failed
 }
 
-// has says whether an address is one of the relay's still.
-func (r *Relay) has(a netip.Addr) bool { return a.IsValid() && (a == r.o.V4 || a == r.o.V6) }
-
-// other is the relay's address of the other family.
-func (r *Relay) other(a netip.Addr) netip.Addr {
-	if a == r.o.V4 {
-		return r.o.V6
+// other is the address for an end's m-lines that are not of its session's family.
+func (r *Relay) other(end *Side) netip.Addr {
+	family := netip.IPv4Unspecified()
+	if end.Addr.Is4() {
+		family = netip.IPv6Unspecified()
 	}
-	return r.o.V4
+	addr, _ := r.reaching(family, end.Local) // rebind rejects the zero address
+	return addr
 }
 
-func (r *Relay) restoreStream(k *keptBytes, addrs [2]netip.Addr, up bool) (*stream, error) {
+func (r *Relay) restoreStream(k *keptBytes, keys *bytes.Reader, sides *[2]Side, up bool) (*stream, error) {
 	st := &stream{relay: r, up: up, agreed: true}
 	st.face()
 	st.carriage = sdp.Carriage(k.byte())
+	if st.readKeys(keys) != nil {
+		k.bad = true
+	}
+	st.bridged = st.carriage == sdp.RTP && st.keyed()
+	addrs := [2]netip.Addr{sides[0].Addr, sides[1].Addr}
 	bits := k.byte()
 	st.secure, st.audio, st.both = bits&keptSecure != 0, bits&keptAudio != 0, bits&keptBoth != 0
 	for end, other := range [...]byte{quality.Caller: keptCaller, quality.Callee: keptCallee} {
 		if bits&other != 0 {
-			addrs[end] = r.other(addrs[end])
+			addrs[end] = r.other(&sides[end])
 		}
 	}
 	var failed error
@@ -184,10 +229,16 @@ func (r *Relay) restoreStream(k *keptBytes, addrs [2]netip.Addr, up bool) (*stre
 		for i := range latches {
 			b := k.byte()
 			latches[i] = latch{locked: b&keptLocked != 0, nat: b&keptNAT != 0, mute: b&keptMute != 0, signalled: k.addr(), source: k.addr()}
-			if !latches[i].locked && latches[i].nat {
-				latches[i].until = r.now() + r.o.Window // it was still to be heard of
+			l := &latches[i]
+			l.asymmetric, l.peer, l.agreed = b&keptAsymmetric != 0, sides[end].Peer, r.now()
+			if !l.locked {
+				l.openWindow(r.now(), r.o.Window) // it was still to be heard of
 			}
 		}
+		if latches[0].locked {
+			latches[1].peer = latches[0].source.Addr()
+		}
+		st.protect[end].remote = latches[0].signalled
 		st.formats[end] = k.formats()
 		if k.bad || failed != nil {
 			continue
@@ -225,9 +276,7 @@ func (p *port) restore(l latch) {
 	p.stream.mu.Lock()
 	defer p.stream.mu.Unlock()
 	p.latch = l
-	if l.locked {
-		p.wire.aim(l.source)
-	}
+	p.aim()
 }
 
 // keptBytes reads what append wrote; after the first mistake it yields zeros.

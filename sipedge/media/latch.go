@@ -7,58 +7,154 @@ import (
 	"github.com/speakops/sipedge/sipedge/media/sdp"
 )
 
-// latch is whom one port listens to and speaks to. Before an answer it is shut.
-// Then it takes packets from the signalled address, whatever the port (symmetric
-// RTP, RFC 4961); the first one locks it to its source, and answers go there. One
-// from the very port that was signalled has the better claim, and may take the
-// lock over once. An end behind NAT cannot know its address, so for a short while after an offer or
-// an answer of its own the first valid packet from anywhere locks it.
+// latch decides which source a port accepts packets from and where it sends them
+// (symmetric RTP, RFC 4961). The first acceptable packet locks it to its source. After
+// that, another source takes over only if it has a higher rank, or if it is the same
+// stream behind a NAT that has changed its mapping.
 type latch struct {
-	signalled netip.AddrPort // from SDP; zero for none
-	source    netip.AddrPort // what it is, or last was, locked to
-	locked    bool
-	nat       bool
-	mute      bool          // on hold in the style of RFC 2543: nothing is sent there
-	until     time.Duration // anybody may lock it until then
+	signalled  netip.AddrPort // from SDP; zero for none
+	peer       netip.Addr     // another address that an end behind NAT is expected to send from
+	nat        bool
+	asymmetric bool // send to the port in the SDP, wherever packets come from
+	mute       bool // on hold in the style of RFC 2543: nothing is sent there
+
+	source netip.AddrPort // what it is, or last was, locked to
+	locked bool
+	ssrc   uint32        // of the last packet from source
+	heard  time.Duration // when that packet arrived; 0 if none has since a restart
+
+	agreed time.Duration // when the last offer and answer completed, or the call was answered
+	until  time.Duration // end of the window in which any address may lock it; NAT only
+
+	// The end's addresses before its SDP last changed. Late packets from them must not lock the port.
+	oldSource, oldSignalled netip.AddrPort
+	oldPackets              int // from them, too long after the change to be late
+	// displaced is the source that lost the lock to a new NAT mapping. It regains it by sending.
+	displaced netip.AddrPort
 }
 
-// set takes what an offer or answer of this end says. Only a new address, or an
-// end behind NAT, unlocks; until the next packet, answers go on to the source
-// that was locked before, when nothing better is known.
-func (l *latch) set(to netip.AddrPort, held, nat bool, until time.Duration) {
-	l.nat, l.mute = nat, held
-	if held {
+const (
+	// rebindSilence is how long a source must be silent before a new NAT mapping replaces it.
+	rebindSilence = 200 * time.Millisecond
+	// moveGrace is how long after a change of address the old source's packets count as late.
+	moveGrace = time.Second
+	// sustained is the number of packets that distinguishes a stream from stragglers.
+	sustained = 10
+)
+
+// Ranks of a packet's source.
+const (
+	rankUnknown   = iota
+	rankKnownHost // a host that is named in the SDP or known from signaling
+	rankSignalled // the address and port in the SDP
+)
+
+// set applies an offer or answer of this end. Only a new address unlocks the port.
+func (l *latch) set(to netip.AddrPort, held bool, now, window time.Duration) {
+	if l.mute = held; held {
 		return
 	}
-	moved := to != l.signalled
-	l.signalled = to
-	if moved && !nat {
-		l.source = netip.AddrPort{}
+	l.openWindow(now, window)
+	if to == l.signalled {
+		return
 	}
-	if moved || nat {
-		l.locked, l.until = false, 0
-		if nat {
-			l.until = until
-		}
+	l.oldPackets = 0
+	if l.locked {
+		l.oldSource = l.source
+	}
+	l.oldSignalled, l.signalled, l.locked, l.displaced = l.signalled, to, false, netip.AddrPort{}
+	if !l.nat || l.routable() {
+		l.source = netip.AddrPort{}
 	}
 }
 
-// admit says whether a packet from a source is the end's, and whether it has
-// just locked the port for good.
-func (l *latch) admit(from netip.AddrPort, at time.Duration) (ok, fresh bool) {
-	switch {
-	case l.locked && from == l.source:
-		return true, false
-	case from == l.signalled && (!l.locked || !l.nat):
-		l.locked, l.source = true, from
-		return true, true
-	case l.locked:
-		return false, false
-	case from.Addr() == l.signalled.Addr() || at < l.until:
-		l.locked, l.source = true, from
-		return true, l.nat
+// openWindow starts the period in which an end behind NAT may appear at an unknown address.
+func (l *latch) openWindow(now, window time.Duration) {
+	if l.agreed = now; l.nat {
+		l.until = now + window
 	}
-	return false, false
+}
+
+func (l *latch) rank(from netip.AddrPort) int {
+	switch a := from.Addr(); {
+	case from == l.signalled:
+		return rankSignalled
+	case a == l.signalled.Addr(), l.nat && (a == l.peer || a == l.oldSource.Addr()):
+		return rankKnownHost
+	}
+	return rankUnknown
+}
+
+// admit reports whether a packet belongs to this end, and whether it has just locked the port.
+func (l *latch) admit(from netip.AddrPort, ssrc uint32, at time.Duration) (ok, fresh bool) {
+	if l.locked && from == l.source {
+		l.ssrc, l.heard = ssrc, at
+		return true, false
+	}
+	rank := l.rank(from)
+	switch {
+	case rank != rankSignalled && (from == l.oldSource || from == l.oldSignalled):
+		return l.admitOld(from, rank, ssrc, at)
+	case !l.locked && rank == rankUnknown && at >= l.until:
+		return false, false
+	case !l.locked, from == l.displaced, rank > l.rank(l.source):
+		l.displaced = netip.AddrPort{}
+	case l.rebound(from, ssrc, at):
+		l.displaced = l.source
+	default:
+		return false, false
+	}
+	l.lock(from, ssrc, at)
+	return true, true
+}
+
+func (l *latch) lock(from netip.AddrPort, ssrc uint32, at time.Duration) {
+	l.locked, l.source, l.ssrc, l.heard = true, from, ssrc, at
+}
+
+// admitOld handles a packet from the end's previous address, which is relayed until a new
+// source appears. If the previous SDP was accurate, the new one is trusted too. Otherwise
+// the source may not have moved at all, and it regains the lock by continuing to send:
+// from no source after moveGrace, and from an unknown address after the window.
+func (l *latch) admitOld(from netip.AddrPort, rank int, ssrc uint32, at time.Duration) (ok, fresh bool) {
+	switch {
+	case rank == rankUnknown && !l.nat:
+		return false, false
+	case l.locked && (l.rank(l.source) != rankUnknown || at < l.until):
+		return false, false
+	case from == l.oldSignalled && l.routable():
+		return !l.locked, false
+	case at >= l.agreed+moveGrace:
+		l.oldPackets++
+	}
+	if l.oldPackets >= sustained && at >= l.until {
+		l.oldSource, l.oldSignalled = netip.AddrPort{}, netip.AddrPort{}
+		l.lock(from, ssrc, at)
+		return true, true
+	}
+	if !l.locked && (l.oldPackets >= sustained || !l.routable()) {
+		l.source = from
+	}
+	return !l.locked, false
+}
+
+// rebound reports whether a packet from a new source continues the locked stream.
+func (l *latch) rebound(from netip.AddrPort, ssrc uint32, at time.Duration) bool {
+	if !l.nat && !l.asymmetric {
+		return false
+	}
+	sameHost, inWindow := from.Addr() == l.source.Addr(), at < l.until
+	if sameHost && inWindow && l.heard <= l.agreed && l.source != l.signalled {
+		return true // the first packet since an offer and answer
+	}
+	continues := ssrc == l.ssrc || l.heard == 0
+	return (sameHost || inWindow) && continues && at-max(l.heard, l.agreed) >= rebindSilence
+}
+
+// final reports whether no other source can take the lock before the next offer, so
+// that the socket can be connected.
+func (l *latch) final() bool {
+	return l.locked && l.source == l.signalled && !l.nat && !l.asymmetric
 }
 
 // target is where packets for this end go, invalid for nowhere.
@@ -66,12 +162,21 @@ func (l *latch) target() netip.AddrPort {
 	switch {
 	case l.mute:
 		return netip.AddrPort{}
-	case l.source.IsValid():
+	case l.source.IsValid() && !l.asymmetric:
 		return l.source
-	case l.nat && !public(l.signalled.Addr()), !sdp.Reachable(l.signalled):
-		return netip.AddrPort{} // behind NAT: it will be known by its first packet
+	case l.routable():
+		return l.signalled
+	case l.source.IsValid(): // asymmetric behind NAT: the port is forwarded
+		if to := netip.AddrPortFrom(l.source.Addr(), l.signalled.Port()); sdp.Reachable(to) {
+			return to
+		}
 	}
-	return l.signalled
+	return netip.AddrPort{} // behind NAT: it will be known by its first packet
 }
 
-func public(a netip.Addr) bool { return a.IsGlobalUnicast() && !a.IsPrivate() }
+// routable reports whether packets can be sent to the address in the SDP. The policy
+// accepts loopback addresses only from peers on this host.
+func (l *latch) routable() bool {
+	a := l.signalled.Addr()
+	return sdp.Reachable(l.signalled) && (!l.nat || a == l.peer || a.IsLoopback() || a.IsGlobalUnicast() && !a.IsPrivate())
+}

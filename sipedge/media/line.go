@@ -82,7 +82,7 @@ func (s *Session) Talk(t LineTerms, up bool, change func(at time.Duration)) {
 	}
 	ours := theirs
 	ours.sends, ours.receives, ours.rtp, ours.rtcp, ours.held = t.Send, t.Receive, netip.AddrPort{}, netip.AddrPort{}, false
-	st.agree([2]terms{quality.Caller: theirs, quality.Callee: ours}, [2]bool{quality.Caller: s.side[quality.Caller].NAT}, s.up)
+	st.agree([2]terms{quality.Caller: theirs, quality.Callee: ours}, &s.side, s.up)
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	change(s.relay.now())

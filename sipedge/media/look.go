@@ -59,7 +59,7 @@ func (s *Session) look(now time.Duration, out []Event) []Event {
 	if s.closed || !s.up {
 		return out
 	}
-	active, last := false, time.Duration(0)
+	active, outdated, last := false, false, time.Duration(0)
 	for _, st := range s.lines {
 		if st == nil {
 			continue
@@ -70,6 +70,10 @@ func (s *Session) look(now time.Duration, out []Event) []Event {
 		was := st.silence
 		is, changed := st.watch.Look(now)
 		st.silence = is
+		if st.bridged {
+			caller, callee := st.protect[quality.Caller].changed(), st.protect[quality.Callee].changed()
+			outdated = outdated || caller || callee
+		}
 		st.mu.Unlock()
 		if changed && was.OneWay {
 			out = append(out, Event{Session: s, Kind: Heard, Not: was.Not, For: now - was.Since})
@@ -77,6 +81,9 @@ func (s *Session) look(now time.Duration, out []Event) []Event {
 		if changed && is.OneWay {
 			out = append(out, Event{Session: s, Kind: OneWay, Not: is.Not, For: now - is.Since})
 		}
+	}
+	if outdated {
+		out = append(out, Event{Session: s, Kind: Outdated})
 	}
 	switch quiet := now - last; {
 	case !active:
@@ -93,7 +100,7 @@ func (s *Session) look(now time.Duration, out []Event) []Event {
 type Report struct {
 	Line   int  // index of the m-line
 	Audio  bool // else only packets are worth a look
-	Secure bool // SRTP: no round trip is known
+	Secure bool // SRTP on at least one side
 
 	From   [2]quality.Report // by quality.End: what that end sent
 	Missed [2]time.Duration  // for so long it was not heard while the other one talked
@@ -111,7 +118,7 @@ func (s *Session) Reports() (all []Report) {
 			continue
 		}
 		st.mu.Lock()
-		r := Report{Line: i, Audio: st.audio, Secure: st.secure}
+		r := Report{Line: i, Audio: st.audio, Secure: st.secure || st.bridged}
 		for _, end := range [...]quality.End{quality.Caller, quality.Callee} {
 			r.From[end] = st.watch.End[end].Report()
 			r.OneWay[end], r.Missed[end] = st.watch.Missed(end, now)

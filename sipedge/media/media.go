@@ -7,10 +7,11 @@
 // the few goroutines that read them; on Linux those are epoll loops, because a
 // goroutine per socket costs twice the CPU per packet (see BenchmarkRelay).
 //
-// What protects a call: a port takes packets from nobody before an answer, then
-// from the signalled address alone (behind NAT, from the first valid packet
-// inside a short window), and stays locked to that source until the next offer
-// and answer. Ports are random and rest after use.
+// What protects a call: a port accepts no packets before an answer, then only those of
+// one source (latch.go). Ports are random and rest after use.
+//
+// When the callee has an SRTPPolicy, the session negotiates SDES keys with each end
+// separately (bridge.go), and streams decrypt and encrypt the packets.
 package media
 
 import (
@@ -19,6 +20,7 @@ import (
 	"fmt"
 	"net/netip"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -31,6 +33,7 @@ import (
 type Options struct {
 	V4, V6      netip.Addr    // written into SDP; at least one
 	Bind        netip.Addr    // where sockets of its family are bound instead (V4 or V6 itself)
+	Extra       []netip.Addr  // further local addresses that a Side may have; bound as they are
 	First, Last uint16        // ports, both used; pairs begin at even ones
 	Inactivity  time.Duration // without a packet where both ends are to send (60 s)
 	Window      time.Duration // in which the first valid packet of an end behind NAT is believed (5 s)
@@ -40,6 +43,8 @@ type Options struct {
 
 	Net     transport.Net // (the kernel's)
 	OnEvent func(Event)   // told from the relay's own goroutine; it may call back
+
+	Sealer Sealer // (none: streams with SRTP keys are not saved)
 
 	Panicked func(p any, stack []byte) // told of a packet that made the relay panic and was lost (nobody)
 }
@@ -65,9 +70,10 @@ type Event struct {
 type EventKind uint8
 
 const (
-	OneWay EventKind = iota // one end talks, the other one is not heard
-	Heard                   // it is heard again
-	Idle                    // nothing came for Options.Inactivity; told once
+	OneWay   EventKind = iota // one end talks, the other one is not heard
+	Heard                     // it is heard again
+	Idle                      // nothing came for Options.Inactivity; told once
+	Outdated                  // the SRTP counters have advanced; save the session again
 )
 
 // Errors a caller can act on.
@@ -114,6 +120,8 @@ type Counters struct {
 	Panics     atomic.Uint64 // packets that made the relay panic, and were lost
 	OneWay     [2]atomic.Uint64
 	Idle       atomic.Uint64
+
+	SRTPRejected atomic.Uint64 // failed authentication, were replayed, or could not be encrypted
 }
 
 // Open makes a relay. It binds nothing yet, but tries one port, so that a wrong
@@ -132,7 +140,7 @@ func Open(o Options) (*Relay, error) {
 	if r.wires, err = newWires(r); err != nil {
 		return nil, fmt.Errorf("media: %w", err)
 	}
-	for _, a := range [...]netip.Addr{o.V4, o.V6} {
+	for _, a := range append([]netip.Addr{o.V4, o.V6}, o.Extra...) {
 		if !a.IsValid() {
 			continue
 		}
@@ -169,6 +177,9 @@ func (o Options) withDefaults() Options {
 // try binds a port of an address and lets it go.
 func (r *Relay) try(a netip.Addr) error {
 	w, err := r.trial(a)
+	if err != nil && a != r.o.V4 && a != r.o.V6 {
+		return fmt.Errorf("media: cannot use %s: %w; a listener's media_address must be an address of this host", a, err)
+	}
 	if err != nil {
 		return fmt.Errorf("media: cannot use %s: %w; media.address must be an address of this host, or media.bind one behind which it is", r.local(a), err)
 	}
@@ -184,7 +195,7 @@ func (r *Relay) trial(a netip.Addr) (wire, error) {
 
 // local is where sockets for an address are bound.
 func (r *Relay) local(a netip.Addr) netip.Addr {
-	if r.o.Bind.IsValid() && r.o.Bind.Is4() == a.Is4() {
+	if r.o.Bind.IsValid() && r.o.Bind.Is4() == a.Is4() && (a == r.o.V4 || a == r.o.V6) {
 		return r.o.Bind
 	}
 	return a
@@ -200,9 +211,11 @@ func (r *Relay) Address(to netip.Addr) netip.Addr {
 }
 
 // reaching is the address for an end that wants to be sent to theirs: of the same
-// family, whatever the end signals by.
-func (r *Relay) reaching(theirs netip.Addr) (netip.Addr, error) {
+// family, whatever the end signals by. local is the end's Side.Local.
+func (r *Relay) reaching(theirs, local netip.Addr) (netip.Addr, error) {
 	switch {
+	case local.IsValid() && local.Is4() == theirs.Is4():
+		return local, nil
 	case theirs.Is4() && !r.o.V4.IsValid():
 		return netip.Addr{}, errNo4
 	case theirs.Is4():
@@ -215,8 +228,13 @@ func (r *Relay) reaching(theirs netip.Addr) (netip.Addr, error) {
 
 // Own says whether media sent to an address would come back to this relay.
 func (r *Relay) Own(a netip.AddrPort) bool {
-	own := a.Addr() == r.o.V4 || a.Addr() == r.o.V6 || a.Addr() == r.o.Bind
+	own := r.has(a.Addr()) || a.Addr() == r.o.Bind
 	return own && a.Port() >= r.o.First && a.Port() <= r.o.Last
+}
+
+// has reports whether the relay writes an address into SDP.
+func (r *Relay) has(a netip.Addr) bool {
+	return a.IsValid() && (a == r.o.V4 || a == r.o.V6 || slices.Contains(r.o.Extra, a))
 }
 
 // survive lets one packet perish instead of the goroutine that reads for all calls,

@@ -249,6 +249,7 @@ func TestAnEndBehindNAT(t *testing.T) {
 	}
 	moved := newPhone(t)
 	moved.says("moved", toA)
+	counted(t, "strangers", r.Counters.Stranger.Load, 2)
 	if _, err := s.Offer(caller, 2, false, []byte(said), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -283,15 +284,15 @@ func TestRTCPBehindNATFollowsTheRTP(t *testing.T) {
 }
 
 func TestTheWindowOfNATIsShort(t *testing.T) {
-	l := latch{}
-	l.set(netip.MustParseAddrPort("192.168.1.5:4000"), false, true, 5*time.Second)
-	if ok, _ := l.admit(netip.MustParseAddrPort("198.51.100.1:9"), 5*time.Second); ok {
+	l := latch{nat: true}
+	l.set(netip.MustParseAddrPort("192.168.1.5:4000"), false, 0, 5*time.Second)
+	if ok, _ := l.admit(netip.MustParseAddrPort("198.51.100.1:9"), 1, 5*time.Second); ok {
 		t.Error("the window is over")
 	}
-	if ok, fresh := l.admit(netip.MustParseAddrPort("198.51.100.1:9"), 5*time.Second-1); !ok || !fresh {
+	if ok, fresh := l.admit(netip.MustParseAddrPort("198.51.100.1:9"), 1, 5*time.Second-1); !ok || !fresh {
 		t.Error("the window is open")
 	}
-	if ok, _ := l.admit(netip.MustParseAddrPort("198.51.100.2:9"), 5*time.Second-1); ok {
+	if ok, _ := l.admit(netip.MustParseAddrPort("198.51.100.2:9"), 1, 5*time.Second-1); ok {
 		t.Error("the port is locked")
 	}
 }

@@ -17,6 +17,15 @@ type Side struct {
 	Policy sdp.Policy // what this end may ask for
 	NAT    bool       // its addresses mean nothing: it is known by its first packet
 	Hide   bool       // it must not see the other end's addresses anywhere
+
+	Local      netip.Addr // one of Options.Extra, used instead of the relay's address of its family
+	Peer       netip.Addr // where it signals from; behind NAT, its media may come from there at any time
+	Asymmetric bool       // it receives on the port in its SDP, whichever port it sends from
+	SRTP       SRTPPolicy // of the callee only
+	TLS        bool       // of the caller only: it signals over TLS
+
+	mode    srtpMode // as last agreed
+	version sdpVersion
 }
 
 // Session is the media of one call. Its methods may be called by one goroutine
@@ -77,6 +86,7 @@ var refusals = [...]error{
 	sdp.ErrTooLarge, sdp.ErrNotSDP, sdp.ErrBadMedia, sdp.ErrNoConnection,
 	sdp.ErrName, sdp.ErrMulticast, sdp.ErrLoopback, sdp.ErrPrivate, sdp.ErrOwn, sdp.ErrPort,
 	errNo4, errNo6, errFamilies, errNothing, ErrSilent,
+	errNoSuite, errPlainRTP, errEncrypted,
 }
 
 // IsRefusal says whether an error lies in a description, and not in the relay or
@@ -131,6 +141,8 @@ func (s *Session) Offer(from quality.End, key uint32, late bool, body, dst []byt
 	places := make([]sdp.Place, len(d.Media))
 	var wanted, carried [2]bool // any media, and sound
 	why := errNothing
+	was := &s.offers[from]
+	repeated := was.known && was.key == key && was.hash == o.hash
 	for i := range d.Media {
 		m := &d.Media[i]
 		if err := s.side[from].Policy.Judge(m); err != nil {
@@ -143,6 +155,14 @@ func (s *Session) Offer(from quality.End, key uint32, late bool, body, dst []byt
 		if t.live {
 			var err error
 			if t.ours, err = s.facing(from, m.Addr); err != nil {
+				t.live, why = false, err
+			}
+		}
+		if t.live && repeated && was.lines[i].live {
+			t.keys = was.lines[i].keys
+		} else if t.live {
+			var err error
+			if t.keys, err = s.offerKeys(from, i, m); err != nil {
 				t.live, why = false, err
 			}
 		}
@@ -160,11 +180,9 @@ func (s *Session) Offer(from quality.End, key uint32, late bool, body, dst []byt
 		s.trim()
 		return dst, why
 	}
-	if was := &s.offers[from]; was.known && was.key == key && was.hash == o.hash {
-		o.answered = was.answered // sent again
-	}
+	o.answered = repeated && was.answered
 	s.offers[from] = o
-	return s.edit(d, from, places, dst), nil
+	return s.edit(d, from, places, &s.offers[from], true, dst), nil
 }
 
 // facing is our address for an m-line of an end; an invalid one means that the line
@@ -173,7 +191,7 @@ func (s *Session) facing(end quality.End, theirs netip.Addr) (netip.Addr, error)
 	if !theirs.IsValid() || theirs.IsUnspecified() {
 		return netip.Addr{}, nil
 	}
-	ours, err := s.relay.reaching(theirs)
+	ours, err := s.relay.reaching(theirs, s.side[end].Local)
 	if err != nil && s.side[end].NAT {
 		return netip.Addr{}, nil
 	}
@@ -215,13 +233,21 @@ func (s *Session) place(end quality.End, i int, carried bool) sdp.Place {
 }
 
 // edit appends a description as the other end gets it. The address of its first
-// m-line in use stands for the session.
-func (s *Session) edit(d *sdp.Description, from quality.End, places []sdp.Place, dst []byte) []byte {
+// m-line in use stands for the session. pending is the offer that the description makes or
+// answers, or nil. counts is false if the description changes nothing in the session.
+func (s *Session) edit(d *sdp.Description, from quality.End, places []sdp.Place, pending *offer, counts bool, dst []byte) []byte {
 	to := &s.side[from.Other()]
 	e := sdp.Edit{Addr: to.Addr, Media: places, Hide: to.Hide}
 	if i := slices.IndexFunc(places, func(p sdp.Place) bool { return !p.Reject }); i >= 0 {
 		e.Addr = places[i].Addr
 	}
+	if s.policy() != SRTPPassthrough {
+		s.secure(d, from, pending, &e)
+		if counts {
+			to.version.update(places)
+		}
+	}
+	e.VersionOffset = to.version.Offset
 	return d.Append(dst, &e)
 }
 
@@ -262,17 +288,21 @@ func (s *Session) Answer(from quality.End, final, up bool, body, dst []byte) ([]
 		if err := s.side[from].Policy.Judge(m); err != nil {
 			carried, refused = false, err
 		}
+		answers[i] = termsOf(m)
 		if carried && o.known {
-			if err := s.meet(i, from, m.Addr, o.lines[i].ours); err != nil {
+			var err error
+			if answers[i].keys, err = answerKeys(o.lines[i].keys, from, m); err == nil {
+				err = s.meet(i, from, m.Addr, o.lines[i].ours)
+			}
+			if err != nil {
 				carried, refused = false, err
 			}
 		}
 		places[i] = s.place(from.Other(), i, carried)
-		answers[i] = termsOf(m)
 		answers[i].live = carried && !places[i].Reject
 	}
 	s.agree(from, answers, final, up, maphash.Bytes(seed, body))
-	return s.edit(d, from, places, dst), refused
+	return s.edit(d, from, places, o, true, dst), refused
 }
 
 // agree puts terms into force, unless they already are.
@@ -293,14 +323,16 @@ func (s *Session) agree(from quality.End, answers []terms, final, up bool, hash 
 	if i := slices.IndexFunc(o.lines, func(t terms) bool { return t.ours.IsValid() }); i >= 0 {
 		s.side[from.Other()].Addr = o.lines[i].ours
 	}
-	nat := [2]bool{s.side[0].NAT, s.side[1].NAT}
-	for i, st := range s.lines {
+	for i, st := range slices.Backward(s.lines) { // so that the first m-line sets the caller's mode
 		switch {
 		case st == nil:
 		case i < len(o.lines) && i < len(answers) && o.lines[i].live && answers[i].live:
 			var t [2]terms
 			t[from], t[from.Other()] = answers[i], o.lines[i]
-			st.agree(t, nat, s.up)
+			st.agree(t, &s.side, s.up)
+			if k := t[quality.Caller].keys; k != nil {
+				s.side[quality.Caller].mode = k.mode
+			}
 		case final:
 			st.close()
 			s.lines[i] = nil
@@ -322,7 +354,11 @@ func (s *Session) Rewrite(from quality.End, body, dst []byte) ([]byte, error) {
 	for i := range d.Media {
 		places[i] = s.place(from.Other(), i, d.Media[i].Live() && d.Media[i].Carriage != sdp.Unknown)
 	}
-	return s.edit(d, from, places, dst), nil
+	var pending *offer
+	if o := &s.offers[from]; o.known && !o.answered {
+		pending = o
+	}
+	return s.edit(d, from, places, pending, false, dst), nil
 }
 
 // Side is what is known of an end by now.

@@ -1,6 +1,7 @@
 package media
 
 import (
+	"encoding/binary"
 	"net/netip"
 	"sync"
 	"time"
@@ -22,7 +23,8 @@ type stream struct {
 	watch    quality.Watch
 	silence  quality.Silence // as last looked at
 	carriage sdp.Carriage
-	secure   bool
+	secure   bool // packets are encrypted end to end
+	bridged  bool // the relay decrypts or encrypts packets
 	audio    bool
 	open     bool // an answer has passed
 	agreed   bool // it ever was open
@@ -33,6 +35,10 @@ type stream struct {
 	closed   bool
 	end      *ending       // the edge itself, in place of a callee; nil: there is one
 	last     time.Duration // of the last packet sent on, or of the last agreement
+
+	// protect is written only by the session's owner, which may read it without the lock.
+	// It outlasts a switch to T.38.
+	protect [2]protection
 }
 
 // side is the ports of a stream that face one end.
@@ -168,16 +174,9 @@ func (p *port) arrived(b []byte, from netip.AddrPort, at time.Duration, h *rtp.H
 		c.Malformed.Add(1)
 		return
 	}
-	ok, fresh := false, false
-	if !p.rtcp || !p.latch.nat || st.side[p.end].rtp.beside(from) {
-		ok, fresh = p.latch.admit(from, at)
-	}
+	b, ok := p.accept(b, from, at, h)
 	if !ok {
-		c.Stranger.Add(1)
 		return
-	}
-	if fresh {
-		p.wire.aim(from)
 	}
 	if st.end != nil {
 		st.take(p, b, at, h)
@@ -190,6 +189,13 @@ func (p *port) arrived(b []byte, from netip.AddrPort, at time.Duration, h *rtp.H
 		c.Nowhere.Add(1)
 		return
 	}
+	if st.bridged {
+		var err error
+		if b, err = st.protect[out.end].encrypt(b, p.rtcp || quality.IsRTCP(b), h); err != nil {
+			c.SRTPRejected.Add(1)
+			return
+		}
+	}
 	if out.wire.send(b, to) != nil {
 		c.Unsent.Add(1)
 		return
@@ -197,6 +203,50 @@ func (p *port) arrived(b []byte, from netip.AddrPort, at time.Duration, h *rtp.H
 	st.last = at
 	c.Relayed.Add(1)
 	c.Bytes.Add(uint64(len(b)))
+}
+
+// accept checks a packet's source, and decrypts the packet if the relay has the key.
+func (p *port) accept(b []byte, from netip.AddrPort, at time.Duration, h *rtp.Header) (plain []byte, ok bool) {
+	st := p.stream
+	sd, l := &st.side[p.end], &p.latch
+	if st.bridged {
+		trial := p.latch // a packet that fails authentication must not move the latch
+		l = &trial
+	}
+	fresh := false
+	if !p.rtcp || !l.nat || sd.rtp.beside(from) {
+		ok, fresh = l.admit(from, st.ssrcOf(b), at)
+	}
+	if !ok {
+		st.relay.Counters.Stranger.Add(1)
+		return nil, false
+	}
+	if st.bridged {
+		var err error
+		if b, err = st.protect[p.end].decrypt(b, p.rtcp || quality.IsRTCP(b), h); err != nil {
+			st.relay.Counters.SRTPRejected.Add(1)
+			return nil, false
+		}
+		p.latch = *l
+	}
+	if fresh && l.final() {
+		p.aim()
+	}
+	if fresh && !p.rtcp {
+		sd.rtcp.latch.peer = from.Addr()
+	}
+	return b, true
+}
+
+// ssrcOf returns the sender's SSRC in a packet that fits, or 0 if it has none.
+func (st *stream) ssrcOf(b []byte) uint32 {
+	switch {
+	case st.carriage != sdp.RTP || b[0]>>6 != 2:
+		return 0
+	case quality.IsRTCP(b):
+		return binary.BigEndian.Uint32(b[4:])
+	}
+	return binary.BigEndian.Uint32(b[8:])
 }
 
 // beside says whether RTCP from a source behind NAT may be of the end whose RTP
@@ -255,6 +305,7 @@ type terms struct {
 	mux      bool       // its writer can do with one port
 	ours     netip.Addr // of an offer: what its writer is to send to, invalid for no change
 	formats  []quality.Format
+	keys     *keyTerms // nil unless the relay negotiates SRTP for the m-line
 }
 
 func termsOf(m *sdp.Media) terms {
@@ -267,7 +318,7 @@ func termsOf(m *sdp.Media) terms {
 
 // agree puts an offer and its answer into force; up says that the call is
 // answered.
-func (st *stream) agree(t [2]terms, nat [2]bool, up bool) {
+func (st *stream) agree(t [2]terms, sides *[2]Side, up bool) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if st.closed {
@@ -279,13 +330,17 @@ func (st *stream) agree(t [2]terms, nat [2]bool, up bool) {
 		if t[0].mux && t[1].mux { // RFC 5761 section 5.1.1
 			one.rtcp = one.rtp
 		}
-		until := now + st.relay.o.Window
-		sd.rtp.set(one.rtp, one.held, nat[end], until)
-		sd.rtcp.set(one.rtcp, one.held, nat[end], until)
+		sd.rtp.set(one.rtp, one.held, &sides[end], now)
+		sd.rtcp.set(one.rtcp, one.held, &sides[end], now)
+		if t[0].carriage == sdp.RTP {
+			st.protect[end].apply(one)
+		}
 		st.formats[end] = one.formats
 		st.watch.End[end].Describe(one.formats)
 	}
-	st.carriage, st.secure, st.audio = t[0].carriage, t[0].secure || t[1].secure, t[0].audio
+	st.carriage, st.audio = t[0].carriage, t[0].audio
+	st.bridged = st.carriage == sdp.RTP && st.keyed()
+	st.secure = !st.bridged && (t[0].secure || t[1].secure)
 	st.both = t[0].sends && t[1].sends && t[0].receives && t[1].receives
 	st.up, st.spares = up, [2]bool{t[0].suppress, t[1].suppress}
 	st.open, st.agreed, st.last = true, true, now
@@ -298,6 +353,9 @@ func (st *stream) rise() {
 	defer st.mu.Unlock()
 	if !st.up && !st.closed {
 		st.up, st.last = true, st.relay.now()
+		for end := range st.side {
+			st.side[end].rtp.latch.openWindow(st.last, st.relay.o.Window) // it may not have sent while ringing
+		}
 		st.listen(st.last)
 	}
 }
@@ -308,10 +366,26 @@ func (st *stream) listen(now time.Duration) {
 }
 
 // set changes whom a port listens to.
-func (p *port) set(to netip.AddrPort, held, nat bool, until time.Duration) {
-	was := p.latch.locked
-	p.latch.set(to, held, nat, until)
-	if was && !p.latch.locked {
+func (p *port) set(to netip.AddrPort, held bool, end *Side, now time.Duration) {
+	l := &p.latch
+	connected := l.final()
+	l.nat, l.asymmetric = end.NAT, end.Asymmetric
+	if !p.rtcp || !l.peer.IsValid() { // RTCP follows the source of the RTP
+		l.peer = end.Peer
+	}
+	l.set(to, held, now, p.stream.relay.o.Window)
+	if connected != l.final() {
+		p.aim()
+	}
+}
+
+// aim connects the socket if the latch is final, and disconnects it otherwise.
+func (p *port) aim() {
+	switch {
+	case p.wire == nil: // the callee's side of a Line
+	case p.latch.final():
+		p.wire.aim(p.latch.source)
+	default:
 		p.wire.aim(netip.AddrPort{})
 	}
 }

@@ -11,7 +11,7 @@ import (
 // so that every length in the message stays true.
 var (
 	secretHeaders = [][]byte{[]byte("authorization"), []byte("proxy-authorization"), []byte("authentication-info"), []byte("proxy-authentication-info")}
-	secretLines   = [][]byte{[]byte("a=crypto:"), []byte("a=ice-pwd:"), []byte("k=")}
+	secretLines   = [][]byte{[]byte("a=crypto:"), []byte("a=crypto "), []byte("a=key-mgmt:"), []byte("a=acap:"), []byte("a=ice-pwd:"), []byte("k=")}
 )
 
 // begins is how lines begin that are worth a look: with the first letter of a
