@@ -63,11 +63,18 @@ func (s *Site) write() error {
 	for i := range calls {
 		calls[i] = s.Numbers[i%s.called]
 	}
-	call := 0
+	call, r := 0, rand.New(rand.NewPCG(3261, 4566))
 	return lines(s.Called, "SEQUENTIAL", calls, func(n Number) string {
 		call++
-		return n.Public + ";" + n.holder() + ";" + caller(call)
+		return n.Public + ";" + n.holder() + ";" + caller(call) + ";" + varyingFields(r)
 	})
+}
+
+// varyingFields returns a caller name (CNAM), a From tag prefix and an SDP session ID of
+// random lengths. Real messages differ in size, and an optimization must not profit from equal ones.
+func varyingFields(r *rand.Rand) string {
+	const name, tag = "WIRELESS CALLER", "gK0c5e81a7d34f96b2e0"
+	return fmt.Sprintf("%s;%s;%d", name[:3+r.IntN(len(name)-2)], tag[:1+r.IntN(len(tag))], r.Uint64()>>(1+r.IntN(48)))
 }
 
 // caller is the number that a call comes from. Calls of one caller to one number may be

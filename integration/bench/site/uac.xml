@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- A call of the bench: 100, 180 and 200 in that order, anything else is a failed call; held for -d
      milliseconds and hung up by the caller. Of -inf, field0 is the called number, field1 the gateway
-     that its holder has, field2 the caller. A call that another gateway answers is counted as
+     that its holder has, field2 the caller; fields 3 to 5 vary the sizes of the messages.
+     A call that another gateway answers is counted as
      misrouted, and goes on. -->
 <scenario name="bench_uac">
   <send retrans="500">
@@ -9,7 +10,7 @@
 INVITE sip:[field0]@[remote_ip]:[remote_port];user=phone SIP/2.0
 Via: SIP/2.0/[transport] [local_ip]:[local_port];branch=[branch]
 Max-Forwards: 70
-From: "QA" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[pid]c[call_number]
+From: "[field3]" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[field4][pid]c[call_number]
 To: <sip:[field0]@[remote_ip]:[remote_port];user=phone>
 Call-ID: [call_id]
 CSeq: 1 INVITE
@@ -21,7 +22,7 @@ Content-Type: application/sdp
 Content-Length: [len]
 
 v=0
-o=qa 53655765 1 IN IP[media_ip_type] [media_ip]
+o=qa [field5] 1 IN IP[media_ip_type] [media_ip]
 s=-
 c=IN IP[media_ip_type] [media_ip]
 t=0 0
@@ -53,7 +54,7 @@ ACK [next_url] SIP/2.0
 Via: SIP/2.0/[transport] [local_ip]:[local_port];branch=[branch]
 [routes]
 Max-Forwards: 70
-From: "QA" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[pid]c[call_number]
+From: "[field3]" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[field4][pid]c[call_number]
 To: <sip:[field0]@[remote_ip]:[remote_port];user=phone>[peer_tag_param]
 Call-ID: [call_id]
 CSeq: 1 ACK
@@ -68,7 +69,7 @@ BYE [next_url] SIP/2.0
 Via: SIP/2.0/[transport] [local_ip]:[local_port];branch=[branch]
 [routes]
 Max-Forwards: 70
-From: "QA" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[pid]c[call_number]
+From: "[field3]" <sip:[field2]@[local_ip]:[local_port];user=phone>;tag=[field4][pid]c[call_number]
 To: <sip:[field0]@[remote_ip]:[remote_port];user=phone>[peer_tag_param]
 Call-ID: [call_id]
 CSeq: 2 BYE
