@@ -55,6 +55,25 @@ func TestDatagramsOfABatchKeepTheirOrder(t *testing.T) {
 	mustRead(t, c, all...)
 }
 
+// A socket with UDP_GRO reads packets as the sender passed them to the kernel, as tcpdump does.
+func TestCapturesShowEveryDatagram(t *testing.T) {
+	l := start(t, Options{Listeners: listeners("udp 127.0.0.1:0")}, &recorder{})
+	c, f := udpPeer(t, l)
+	raw, _ := c.SyscallConn()
+	raw.Control(func(fd uintptr) {
+		if err := unix.SetsockoptInt(int(fd), unix.SOL_UDP, unix.UDP_GRO, 1); err != nil {
+			t.Error(err)
+		}
+	})
+	for range 4000 {
+		l.batch.begin()
+		mustSend(t, l, f, "aa")
+		mustSend(t, l, f, "bb")
+		l.batch.end()
+		mustRead(t, c, "aa", "bb")
+	}
+}
+
 func TestADatagramFailsInABatch(t *testing.T) {
 	for name, to := range map[string]string{"refused by the kernel": "127.0.0.1:0", "of another family": "[::1]:9"} {
 		t.Run(name, func(t *testing.T) {

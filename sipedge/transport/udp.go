@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net"
 	"net/netip"
-	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -26,9 +25,6 @@ type socket struct {
 	drops  drops
 	out    outbox
 	failed atomic.Pointer[time.Time] // when the kernel last refused a datagram
-
-	bundler   bundler
-	explained sync.Once // guards explainBundles
 }
 
 // addrPorts is what a PacketConn offers that spares an allocation per address.

@@ -1,9 +1,6 @@
 package transport
 
-import (
-	"log/slog"
-	"time"
-)
+import "time"
 
 // carefulFor is how long a socket sends each datagram by itself after one has failed. The sender
 // of a datagram in a batch gets no error, as if the network had lost it. Its retransmission comes
@@ -19,40 +16,18 @@ func (s *socket) gathers() bool {
 
 // sendAll implements outlet. A datagram that fails does not hold back those behind it.
 func (s *socket) sendAll(bytes []byte, messages []outgoing) {
-	now := time.Now()
-	join := s.kernel.splits && s.bundler.pays(len(messages), now)
-	if join {
-		s.explained.Do(s.explainBundles)
-	}
-	bundles := s.bundler.pack(bytes, messages, join)
-	for len(bundles) > 0 {
-		n := s.kernel.sendMany(bundles)
-		if n == 0 {
+	for len(messages) > 0 {
+		n := s.kernel.sendMany(bytes, messages)
+		if n == 0 { // send the first one alone, to get its error
 			n = 1
-			if s.sendApart(bundles[0]) && len(bundles[0].datagrams) > 1 {
-				s.bundler.refused(now)
+			if err := s.sendNow(bytes[:messages[0].size], messages[0].to); err != nil {
+				s.l.counters.SendErrors.Add(1)
+				s.l.o.Unsent(s.flow(messages[0].to), err)
 			}
 		}
-		bundles = bundles[n:]
-	}
-}
-
-// explainBundles tells whoever captures packets on this host why messages seem to be missing.
-func (s *socket) explainBundles() {
-	s.l.o.Logf(int(slog.LevelInfo), "a busy listener now uses UDP segmentation offload, so packet captures on this host miss messages; to capture them all, run ethtool -K DEVICE tx-udp-segmentation off",
-		"listener", s.l.o.Listeners[s.listener].Name)
-}
-
-// sendApart sends each datagram of a bundle by itself, so that one which fails says why. It is true
-// when none has failed.
-func (s *socket) sendApart(b bundle) (all bool) {
-	all = true
-	for _, datagram := range b.datagrams {
-		if err := s.sendNow(datagram, b.to); err != nil {
-			s.l.counters.SendErrors.Add(1)
-			s.l.o.Unsent(s.flow(b.to), err)
-			all = false
+		for _, m := range messages[:n] {
+			bytes = bytes[m.size:]
 		}
+		messages = messages[n:]
 	}
-	return all
 }

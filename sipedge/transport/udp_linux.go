@@ -36,7 +36,6 @@ const (
 type kernelSocket struct {
 	fd     int
 	six    bool         // AF_INET6: IPv4 addresses are mapped
-	splits bool         // it takes bundles of several datagrams
 	refs   atomic.Int64 // readers and senders inside, and one for being open
 	closed atomic.Bool
 
@@ -103,7 +102,7 @@ func (k *kernelSocket) tune(receiveBuffer int) error {
 	if err != nil {
 		return err
 	}
-	k.six, k.splits = domain == unix.AF_INET6, canSplit(k.fd)
+	k.six = domain == unix.AF_INET6
 	if unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUFFORCE, receiveBuffer) != nil {
 		unix.SetsockoptInt(k.fd, unix.SOL_SOCKET, unix.SO_RCVBUF, receiveBuffer)
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // kernelSocket is what Linux has; elsewhere package net reads and sends.
-type kernelSocket struct{ splits bool }
+type kernelSocket struct{}
 
 // takeOver asks for large buffers, takes what the system gives, and leaves the
 // socket with package net.
@@ -23,7 +23,7 @@ func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
 
 func (*kernelSocket) read(func([]datagram)) error       { return errors.ErrUnsupported }
 func (*kernelSocket) send([]byte, netip.AddrPort) error { return errors.ErrUnsupported }
-func (*kernelSocket) sendMany([]bundle) int             { return 0 }
+func (*kernelSocket) sendMany([]byte, []outgoing) int   { return 0 }
 func (*kernelSocket) room() int                         { return 0 }
 func (*kernelSocket) drops() uint32                     { return 0 }
 func (*kernelSocket) close()                            {}
