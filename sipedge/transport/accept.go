@@ -4,6 +4,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"net/netip"
 	"os"
 	"time"
 )
@@ -17,7 +18,11 @@ func (l *Layer) acceptLoop(i uint8) {
 		nc, err := p.accept.Accept()
 		if err == nil {
 			wait = 0
-			l.admit(i, nc)
+			if peer := addrPort(nc.RemoteAddr()); p.Proxied != nil && p.Proxied(peer.Addr()) {
+				l.admitProxied(i, nc, peer)
+			} else {
+				l.admit(i, nc, peer)
+			}
 			continue
 		}
 		if l.closing.Load() {
@@ -36,8 +41,8 @@ func (l *Layer) acceptLoop(i uint8) {
 }
 
 // admit starts a connection's goroutine, within the caps.
-func (l *Layer) admit(i uint8, nc net.Conn) {
-	f, at := Flow{Proto: l.ports[i].Proto, Listener: i, Peer: addrPort(nc.RemoteAddr())}, place{}
+func (l *Layer) admit(i uint8, nc net.Conn, peer netip.AddrPort) {
+	f, at := Flow{Proto: l.ports[i].Proto, Listener: i, Peer: peer}, place{}
 	if !l.seat(f, nil, &at, true) {
 		nc.Close()
 		return

@@ -59,8 +59,9 @@ type outbox struct {
 
 // outgoing is one message of an outbox.
 type outgoing struct {
-	size int
-	to   netip.AddrPort
+	size  int
+	to    netip.AddrPort
+	local netip.Addr // see Flow.Local
 }
 
 // outlet is the socket or connection of an outbox.
@@ -73,7 +74,7 @@ type outlet interface {
 
 // add keeps a copy of a message until the batch ends. When it is false, all earlier messages
 // have left and the caller sends this one itself.
-func (o *outbox) add(b *batch, by outlet, message []byte, to netip.AddrPort) bool {
+func (o *outbox) add(b *batch, by outlet, message []byte, to netip.AddrPort, local netip.Addr) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.bytes)+len(message) > outboxBytes {
@@ -82,7 +83,7 @@ func (o *outbox) add(b *batch, by outlet, message []byte, to netip.AddrPort) boo
 	if len(o.messages) == 0 && (len(message) > outboxBytes || !by.gathers() || !b.join(o)) {
 		return false
 	}
-	o.outlet, o.bytes, o.messages = by, append(o.bytes, message...), append(o.messages, outgoing{len(message), to})
+	o.outlet, o.bytes, o.messages = by, append(o.bytes, message...), append(o.messages, outgoing{len(message), to, local})
 	return true
 }
 

@@ -26,7 +26,8 @@ var faults = func() (f [gate.Reasons]message.Fault) {
 type datagram struct {
 	raw   []byte
 	from  netip.AddrPort
-	stamp int64 // when the kernel got it, in nanoseconds of Unix time; 0 when unknown
+	local netip.Addr // see Flow.Local
+	stamp int64      // when the kernel got it, in nanoseconds of Unix time; 0 when unknown
 
 	state   screening
 	verdict gate.Verdict
@@ -66,14 +67,14 @@ func (s *socket) handle(all []datagram) {
 	}
 }
 
-func (s *socket) flow(peer netip.AddrPort) Flow {
-	return Flow{Proto: UDP, Listener: s.listener, Peer: peer}
+func (s *socket) flow(peer netip.AddrPort, local netip.Addr) Flow {
+	return Flow{Proto: UDP, Listener: s.listener, Peer: peer, Local: local}
 }
 
 // screen judges a datagram by size, standing, gate and parser, and tells nobody. Of a stranger's
 // datagram nothing is looked at but its source.
 func (s *socket) screen(d *datagram) {
-	l, f, b := s.l, s.flow(d.from), d.raw
+	l, f, b := s.l, s.flow(d.from, d.local), d.raw
 	d.state = panicked
 	defer l.recoverPanic(f)
 	if len(b) <= keepAlive {
@@ -93,7 +94,7 @@ func (s *socket) screen(d *datagram) {
 
 // dispatch counts or delivers a datagram that was screened.
 func (s *socket) dispatch(d *datagram) {
-	l, f := s.l, s.flow(d.from)
+	l, f := s.l, s.flow(d.from, d.local)
 	defer l.recoverPanic(f)
 	switch d.state {
 	case panicked: // counted and logged already

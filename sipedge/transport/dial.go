@@ -140,7 +140,7 @@ func (l *Layer) dial(c *conn) (*wire, *tls.Conn, error) {
 	if c.flow.Proto == TCP {
 		return w, nil, nil
 	}
-	t := tls.Client(w, clientConfig(c.key.target.Config, c.flow.Peer))
+	t := tls.Client(w, clientConfig(c.key.target, c.flow.Peer))
 	if err = t.HandshakeContext(ctx); err == nil {
 		err = secure(t.ConnectionState())
 	}
@@ -149,14 +149,4 @@ func (l *Layer) dial(c *conn) (*wire, *tls.Conn, error) {
 		return nil, nil, err
 	}
 	return w, t, nil
-}
-
-// clientConfig expects somebody in particular: with no name given, the address.
-func clientConfig(c *tls.Config, to netip.AddrPort) *tls.Config {
-	c = atLeast12(c)
-	if c.ServerName == "" && !c.InsecureSkipVerify {
-		c = c.Clone()
-		c.ServerName = to.Addr().WithZone("").String()
-	}
-	return c
 }

@@ -29,6 +29,8 @@ type Layer struct {
 
 	conns connTable
 	batch batch
+
+	badProxyHeaders atomic.Uint64
 }
 
 // port is one bound listener: sockets for UDP, a net.Listener for the rest.
@@ -159,9 +161,9 @@ func (l *Layer) sendDatagram(f Flow, b []byte) error {
 	var err error
 	if n := len(sockets); n > 1 {
 		// Their readers are there to work at once, and would wait for each other at an outbox.
-		err = sockets[int(f.Peer.Port())%n].sendNow(b, f.Peer)
+		err = sockets[int(f.Peer.Port())%n].sendNow(b, f.Peer, f.Local)
 	} else {
-		err = sockets[0].send(b, f.Peer)
+		err = sockets[0].send(b, f.Peer, f.Local)
 	}
 	if err != nil {
 		l.counters.SendErrors.Add(1)

@@ -16,6 +16,7 @@ type sendArgs struct {
 	headers [2 * batchSize]mmsghdr // an INVITE causes two datagrams
 	names   [2 * batchSize]rawudp.Name
 	iovs    [2 * batchSize]unix.Iovec
+	infos   [2 * batchSize]packetInfo
 }
 
 // fill writes the headers of the first messages and returns their number. It stops before a peer
@@ -29,6 +30,9 @@ func (a *sendArgs) fill(bytes []byte, messages []outgoing, six bool) int {
 		}
 		a.iovs[i], bytes = unix.Iovec{Base: unsafe.SliceData(bytes), Len: uint64(m.size)}, bytes[m.size:]
 		a.headers[i].hdr = unix.Msghdr{Name: (*byte)(unsafe.Pointer(&a.names[i])), Namelen: uint32(size), Iov: &a.iovs[i], Iovlen: 1}
+		if m.local.IsValid() {
+			a.infos[i].attach(&a.headers[i].hdr, m.local, six)
+		}
 	}
 	return len(messages)
 }

@@ -34,6 +34,9 @@ type Flow struct {
 	Listener uint8  // index into Options.Listeners: the socket it arrived on or leaves from
 	Conn     uint32 // connection number on TCP and TLS, never reused while the process lives; 0 on UDP
 	Peer     netip.AddrPort
+	// Local is the destination address of a datagram on a wildcard UDP listener, and the source address
+	// of what is sent on the flow (RFC 3581 section 4). If it is zero or not local, the kernel chooses.
+	Local netip.Addr
 }
 
 // Standing says what a source is to this edge; the gate asks before it parses.
@@ -74,6 +77,9 @@ type Listener struct {
 	Nameless func() bool
 	// ReceiveBuffer is the bytes that each UDP socket asks the kernel for; 0 means 4 MiB.
 	ReceiveBuffer int
+	// Proxied reports whether an address is a load balancer whose connections begin with a PROXY
+	// protocol header. No other peer's header is read. It may be nil.
+	Proxied func(netip.Addr) bool
 }
 
 // Net makes sockets; tests put an in-memory network here.
@@ -109,7 +115,10 @@ type Options struct {
 // TLSTarget is whom we expect at the far end of a TLS connection and as whom we
 // come. Targets are compared by pointer: the caller keeps one per gateway. A
 // Config without ServerName expects the IP address itself in the certificate.
-type TLSTarget struct{ Config *tls.Config }
+type TLSTarget struct {
+	Config *tls.Config
+	Alias  string // another name that the certificate may have instead
+}
 
 func (p Proto) String() string {
 	switch p {

@@ -125,17 +125,17 @@ func (s *socket) readFrom(buf []byte) (int, netip.AddrPort, error) {
 }
 
 // send sends one datagram, with the batch that is under way or else at once.
-func (s *socket) send(b []byte, to netip.AddrPort) error {
-	if s.kernel != nil && s.out.add(&s.l.batch, s, b, to) {
+func (s *socket) send(b []byte, to netip.AddrPort, local netip.Addr) error {
+	if s.kernel != nil && s.out.add(&s.l.batch, s, b, to, local) {
 		return nil
 	}
-	return s.sendNow(b, to)
+	return s.sendNow(b, to, local)
 }
 
 // sendNow gives one datagram to the kernel, which takes it at once or not at all.
-func (s *socket) sendNow(b []byte, to netip.AddrPort) error {
+func (s *socket) sendNow(b []byte, to netip.AddrPort, local netip.Addr) error {
 	if s.kernel != nil {
-		err := s.kernel.send(b, to)
+		err := s.kernel.send(b, to, local)
 		if err != nil {
 			s.failed.Store(new(time.Now()))
 		}

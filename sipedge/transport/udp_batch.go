@@ -20,9 +20,10 @@ func (s *socket) sendAll(bytes []byte, messages []outgoing) {
 		n := s.kernel.sendMany(bytes, messages)
 		if n == 0 { // send the first one alone, to get its error
 			n = 1
-			if err := s.sendNow(bytes[:messages[0].size], messages[0].to); err != nil {
+			m := &messages[0]
+			if err := s.sendNow(bytes[:m.size], m.to, m.local); err != nil {
 				s.l.counters.SendErrors.Add(1)
-				s.l.o.Unsent(s.flow(messages[0].to), err)
+				s.l.o.Unsent(s.flow(m.to, m.local), err)
 			}
 		}
 		for _, m := range messages[:n] {

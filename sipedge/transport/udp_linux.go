@@ -43,13 +43,13 @@ type kernelSocket struct {
 	iovs  [batchSize]unix.Iovec
 	names [batchSize]rawudp.Name
 	bufs  []byte
-	ctls  [batchSize]control
+	ctls  [batchSize]datagramControl
 	got   [batchSize]datagram
 
 	out sendArgs
 }
 
-// control receives the one control message that is asked for: when the kernel
+// control receives the control message that says when the kernel
 // got the datagram, or the last bytes of a stream (SO_TIMESTAMPNS).
 type control struct {
 	hdr  unix.Cmsghdr
@@ -80,6 +80,9 @@ func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
 	if err == nil {
 		c.Close()
 		err = k.tune(receiveBuffer)
+	}
+	if err == nil && addrPort(c.LocalAddr()).Addr().IsUnspecified() {
+		err = k.receivePacketInfo()
 	}
 	if err != nil {
 		return nil, err
@@ -162,6 +165,7 @@ func (k *kernelSocket) read(handle func([]datagram)) error {
 		for i := range n {
 			d := &k.got[i]
 			d.raw, d.from, d.stamp = k.bufs[i*maxUDP:][:k.msgs[i].len:maxUDP], rawudp.Get(&k.names[i]), k.stamp(i)
+			d.local = k.ctls[i].local(int(k.msgs[i].hdr.Controllen))
 		}
 		handle(k.got[:n])
 	}
@@ -176,7 +180,7 @@ func (k *kernelSocket) recv() (int, syscall.Errno) {
 			break // never used, and those behind it neither
 		}
 		h.Namelen = unix.SizeofSockaddrInet6
-		h.SetControllen(int(unsafe.Sizeof(control{})))
+		h.SetControllen(int(unsafe.Sizeof(datagramControl{})))
 	}
 	n, _, errno := syscall.Syscall6(unix.SYS_RECVMMSG, uintptr(k.fd), uintptr(unsafe.Pointer(&k.msgs[0])), batchSize, unix.MSG_WAITFORONE, 0, 0)
 	if errno != 0 {
@@ -199,7 +203,7 @@ func (c *control) stamp(size int) int64 {
 
 // send gives b to the kernel at once or returns why not: EAGAIN when the send
 // buffer is full, EMSGSIZE beyond 65507 bytes.
-func (k *kernelSocket) send(b []byte, to netip.AddrPort) error {
+func (k *kernelSocket) send(b []byte, to netip.AddrPort, local netip.Addr) error {
 	var name rawudp.Name
 	size := rawudp.Put(&name, to, k.six)
 	if size == 0 {
@@ -209,6 +213,10 @@ func (k *kernelSocket) send(b []byte, to netip.AddrPort) error {
 		return net.ErrClosed
 	}
 	defer k.leave()
+	// The local address may have moved to another host, or be the public side of a NAT.
+	if local.IsValid() && k.sendFrom(b, &name, size, local) {
+		return nil
+	}
 	return rawudp.Send(k.fd, b, &name, size)
 }
 

@@ -21,12 +21,12 @@ func takeOver(c *net.UDPConn, receiveBuffer int) (*kernelSocket, error) {
 	return nil, nil
 }
 
-func (*kernelSocket) read(func([]datagram)) error       { return errors.ErrUnsupported }
-func (*kernelSocket) send([]byte, netip.AddrPort) error { return errors.ErrUnsupported }
-func (*kernelSocket) sendMany([]byte, []outgoing) int   { return 0 }
-func (*kernelSocket) room() int                         { return 0 }
-func (*kernelSocket) drops() uint32                     { return 0 }
-func (*kernelSocket) close()                            {}
+func (*kernelSocket) read(func([]datagram)) error                   { return errors.ErrUnsupported }
+func (*kernelSocket) send([]byte, netip.AddrPort, netip.Addr) error { return errors.ErrUnsupported }
+func (*kernelSocket) sendMany([]byte, []outgoing) int               { return 0 }
+func (*kernelSocket) room() int                                     { return 0 }
+func (*kernelSocket) drops() uint32                                 { return 0 }
+func (*kernelSocket) close()                                        {}
 
 func sharePort(syscall.RawConn) error {
 	return errors.New("several sockets on one port need Linux; set sockets to 1")

@@ -44,7 +44,11 @@ func TestUDPBothFamilies(t *testing.T) {
 		c := dialUDP(t, to)
 		c.Write(request("OPTIONS", 0))
 		s := r.want(t, "OPTIONS")
-		if want := c.LocalAddr().(*net.UDPAddr).AddrPort(); s.flow != (Flow{Proto: UDP, Listener: uint8(i), Peer: want}) {
+		var local netip.Addr // known on a wildcard listener of the kernel
+		if i == 2 && l.ports[i].sockets[0].kernel != nil {
+			local = to.Addr()
+		}
+		if want := c.LocalAddr().(*net.UDPAddr).AddrPort(); s.flow != (Flow{Proto: UDP, Listener: uint8(i), Peer: want, Local: local}) {
 			t.Errorf("flow %+v, want peer %v unmapped on listener %d", s.flow, want, i)
 		}
 		if got := read(t, c); !strings.HasPrefix(got, "SIP/2.0 200 OK\r\n") {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"net/netip"
 	"syscall"
 	"time"
 
@@ -75,7 +76,7 @@ func (w *wire) Write(b []byte) (int, error) {
 // send sends b, or queues a copy of what does not leave at once.
 func (c *conn) send(b []byte) error {
 	into, err := c.admits(b)
-	if err != nil || into == nil || c.out.add(&c.l.batch, c, b, c.flow.Peer) {
+	if err != nil || into == nil || c.out.add(&c.l.batch, c, b, c.flow.Peer, netip.Addr{}) {
 		return err
 	}
 	if _, err := into.Write(b); err != nil {
