@@ -29,7 +29,7 @@ func (e *Edge) readopt(list []records.Dialog) {
 		d := &dialog{id: r.Call, trunk: top.trunkNamed(r.Trunk), tag: bytes.Clone(r.Callee.Tag), taken: true}
 		d.cseq = [2]uint32{r.Caller.CSeq + cseqGap, r.Callee.CSeq + cseqGap}
 		d.record, _ = r.Append(nil)
-		d.media = s.media.reopen(r, d.trunk)
+		d.media = s.media.restore(r, d.trunk)
 		d.flows = [2]transport.Flow{flowIn(&r.Caller), flowIn(&r.Callee)}
 		if named, _ := top.recordedHop(&r.Callee); named.Addr() != r.Callee.Flow.Peer.Addr() {
 			e.named.note(named.Addr(), r.Expires)
@@ -54,24 +54,4 @@ func (e *Edge) readopt(list []records.Dialog) {
 // flowIn is the flow that a record knows: its connection is gone with the last run.
 func flowIn(end *records.End) transport.Flow {
 	return transport.Flow{Proto: transport.Proto(end.Flow.Proto), Peer: end.Flow.Peer}
-}
-
-// reopen opens the ports again that a dialog of the last run had, nil when it had
-// none. One whose ports are gone is anchored anew by its next offer.
-func (as *anchors) reopen(r *records.Dialog, t *trunk) *anchor {
-	e := as.shard.edge
-	if len(r.Media) == 0 || t == nil || e.relay == nil {
-		return nil
-	}
-	a := &anchor{id: r.Call, shard: as.shard, trunk: t}
-	a.caller, a.callee = e.sides(t, r.Caller.Flow.Peer.Addr(), r.Callee.Flow.Peer.Addr())
-	session, err := e.relay.Restore(a, a.caller, a.callee, r.Media)
-	if err != nil {
-		e.log.Warn("media of a dialog of the last run is lost until its next offer", "call", r.Call.String(), "error", err)
-	}
-	a.session = session
-	as.shard.mu.Lock()
-	as.calls[a.id] = a
-	as.shard.mu.Unlock()
-	return a
 }

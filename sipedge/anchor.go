@@ -2,9 +2,11 @@ package sipedge
 
 import (
 	"net/netip"
+	"slices"
 
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/media"
 	"github.com/speakops/sipedge/sipedge/media/quality"
 	"github.com/speakops/sipedge/sipedge/media/sdp"
@@ -23,7 +25,9 @@ type anchor struct {
 	session *media.Session
 	caller  media.Side
 	callee  media.Side
-	past    []records.Stream // what came before ports were released for silence
+	target  *plan                 // that callee describes, while the call is being set up
+	earlier map[int]media.Attempt // by leg: gateways that were given up and may still answer
+	past    []records.Stream      // what came before ports were released for silence
 	alone   bool
 	line    bool           // the edge is the other end
 	invited [2]invited     // by quality.End
@@ -43,6 +47,8 @@ func anchored(t *trunk, r *route) bool {
 	switch {
 	case t == nil || r != nil && r.line != nil:
 		return false // a test line has media of its own
+	case r != nil && r.bridgesSRTP():
+		return true
 	case t.Hide || r == nil || r.media == "":
 		return t.anchor
 	}
@@ -63,41 +69,33 @@ func openRelay(c *configs.Edge, o media.Options) (*media.Relay, error) {
 			o.V6 = a
 		}
 	}
+	for _, l := range c.SIP.Listen {
+		if l.MediaAddress.IsValid() {
+			o.Extra = append(o.Extra, l.MediaAddress)
+		}
+	}
 	o.Bind, o.First, o.Last, o.Inactivity = m.Bind, m.Ports.First, m.Ports.Last, m.Inactivity
 	o.Realtime = map[string]media.Realtime{"true": media.Must, "false": media.Never}[m.Realtime] // else if allowed
 	return media.Open(o)
 }
 
-// sides are both ends of a call as its media sees them before they have sent SDP. A
-// peer may name addresses of the kind it has itself: who signals from a private network
-// has its media there too. Gateways are ours, and may stand anywhere inside.
-func (e *Edge) sides(t *trunk, caller, callee netip.Addr) (a, b media.Side) {
-	a = media.Side{
-		Addr: e.relay.Address(caller), NAT: t.nat, Hide: t.Hide,
-		Policy: sdp.Policy{Private: t.nat || isInternal(caller), Loopback: caller.IsLoopback(), Names: t.nat, Own: e.relay.Own},
-	}
-	b = media.Side{
-		Addr:   e.relay.Address(callee),
-		Policy: sdp.Policy{Private: true, Loopback: callee.IsLoopback(), Own: e.relay.Own},
-	}
-	return a, b
-}
-
 // mediaAddress is our address for media of whoever has sent a message: of the
-// family that its SDP names, or the one given where it names none.
-func (e *Edge) mediaAddress(m *message.Message, otherwise netip.Addr) netip.Addr {
+// family that its SDP names, or the side's own where it names none.
+func (e *Edge) mediaAddress(m *message.Message, side *media.Side) netip.Addr {
 	from, to, ok := sdp.Find(m.Value(message.KContentType), m.Body)
 	var d sdp.Description
 	if !ok || d.Read(m.Body[from:to]) != nil || !d.Addr().IsValid() || d.Addr().IsUnspecified() {
-		return otherwise
+		return side.Addr
+	}
+	if side.Local.IsValid() && side.Local.Is4() == d.Addr().Is4() {
+		return side.Local
 	}
 	return e.relay.Address(d.Addr())
 }
 
 // open makes the media of a call.
-func (as *anchors) open(id callID, t *trunk, caller, callee netip.Addr) (*anchor, error) {
-	a := &anchor{id: id, shard: as.shard, trunk: t}
-	a.caller, a.callee = as.shard.edge.sides(t, caller, callee)
+func (as *anchors) open(id callID, t *trunk, caller, callee media.Side) (*anchor, error) {
+	a := &anchor{id: id, shard: as.shard, trunk: t, caller: caller, callee: callee}
 	var err error
 	if a.session, err = as.shard.edge.relay.Session(a, a.caller, a.callee); err != nil {
 		return nil, err
@@ -146,18 +144,28 @@ func (as *anchors) begin(inv *invite, ev call.Event) call.Event {
 	if as.shard.edge.relay == nil || !anchored(inv.trunk, inv.route) || inv.media != nil || len(inv.targets.plans) == 0 {
 		return ev
 	}
-	if err := as.reserve(inv, inv.targets.plans[0].target.Addr.Addr()); err != nil {
+	if err := as.reserve(inv); err != nil {
 		as.refuseCall(inv, err)
 		return call.Event{Kind: call.Refuse}
 	}
 	return ev
 }
 
-// reserve reserves ports towards the caller and the gateway, and sees whether the offer
-// can be carried.
-func (as *anchors) reserve(inv *invite, callee netip.Addr) (err error) {
-	if inv.media, err = as.open(inv.id, inv.trunk, inv.source.Addr(), callee); err == nil {
-		_, err = as.offer(inv.media, quality.Caller, inv.request, false)
+// reserve reserves ports toward the caller and the route's first gateway, and checks that
+// the offer can be carried to at least one gateway.
+func (as *anchors) reserve(inv *invite) (err error) {
+	e, plans := as.shard.edge, inv.targets.plans
+	plans = plans[max(0, slices.IndexFunc(plans, func(p plan) bool { return p.gateway.route == inv.route })):]
+	caller := e.callerSide(inv.topology, inv.trunk, int(inv.flow.Listener), inv.source.Addr())
+	if inv.media, err = as.open(inv.id, inv.trunk, caller, e.planSide(inv.topology, &plans[0])); err != nil {
+		return err
+	}
+	inv.media.target = &plans[0]
+	_, err = as.offer(inv.media, quality.Caller, inv.request, false)
+	for i := 1; i < len(plans) && media.IsRefusal(err); i++ {
+		if plans[i].gateway.srtpPolicy() != inv.media.callee.SRTP {
+			err = as.retarget(inv, &plans[i])
+		}
 	}
 	if err == nil && inv.media.session.Silent(quality.Caller) {
 		err = media.ErrSilent
@@ -166,14 +174,14 @@ func (as *anchors) reserve(inv *invite, callee netip.Addr) (err error) {
 }
 
 // changeRoute makes a call's media what its new route wants; towards the gateway itself
-// nextGateway makes it ready.
-func (as *anchors) changeRoute(inv *invite, callee netip.Addr) (err error) {
+// prepareLeg makes it ready.
+func (as *anchors) changeRoute(inv *invite) (err error) {
 	wants := as.shard.edge.relay != nil && anchored(inv.trunk, inv.route)
 	if wants && inv.media != nil {
 		return nil
 	}
 	if wants {
-		err = as.reserve(inv, callee)
+		err = as.reserve(inv)
 	}
 	if !wants || err != nil {
 		as.close(inv.media)
@@ -182,17 +190,46 @@ func (as *anchors) changeRoute(inv *invite, callee netip.Addr) (err error) {
 	return err
 }
 
-// nextGateway prepares a call's media for the next gateway: what the last one has
-// answered counts no more. One of another address family needs other ports.
-func (as *anchors) nextGateway(inv *invite, to netip.Addr) {
+// prepareLeg points a call's media at the target of a new leg. It reports false if the
+// offer cannot be carried to that gateway.
+func (as *anchors) prepareLeg(l *leg, p *plan) bool {
+	a := l.inv.media
+	if a == nil || l.n == 0 && a.target == p {
+		return true
+	}
+	if l.n > 0 {
+		if a.earlier == nil {
+			a.earlier = map[int]media.Attempt{}
+		}
+		a.earlier[l.n-1] = a.session.Attempt()
+	}
+	err := as.retarget(l.inv, p)
+	if err != nil {
+		as.faulty(a, quality.Caller, err)
+		l.unsent, l.why = true, err.Error()
+		l.told = true // this says nothing about the gateway's health
+	}
+	return err == nil
+}
+
+// resume returns a call's media to the gateway that sent a 2xx, if that was given up.
+func (a *anchor) resume(inv *invite, m *message.Message) {
+	_, key, _ := rewrite.ParseBranch(m.Via.Branch)
+	for n, attempt := range a.earlier {
+		if inv.legs[n].key == key {
+			a.session.Resume(attempt)
+		}
+	}
+	a.earlier = nil
+}
+
+// retarget discards what the last gateway answered, and offers the call's media to another.
+func (as *anchors) retarget(inv *invite, p *plan) error {
 	a := inv.media
-	if a == nil {
-		return
+	a.target, a.callee = p, as.shard.edge.planSide(inv.topology, p)
+	if err := a.session.Retarget(a.callee); err != nil {
+		return err
 	}
-	if as.shard.edge.relay.Address(to) == a.callee.Addr {
-		a.session.Retry()
-		return
-	}
-	as.close(a)
-	inv.media, _ = as.open(inv.id, inv.trunk, inv.source.Addr(), to)
+	_, err := as.offer(a, quality.Caller, inv.request, false)
+	return err
 }

@@ -1,6 +1,7 @@
 package sipedge
 
 import (
+	"github.com/speakops/sipedge/sipedge/media"
 	"github.com/speakops/sipedge/sipedge/media/quality"
 	"github.com/speakops/sipedge/sipedge/media/sdp"
 	"github.com/speakops/sipedge/sipedge/message"
@@ -11,16 +12,33 @@ import (
 // A message's body as the other end gets it: the SDP in it is changed, and what
 // stands around it in a multipart is not. nil means that nothing changes.
 
-// editSDP changes the SDP of a message, if there is any.
-func (as *anchors) editSDP(m *message.Message, change func(body, dst []byte) ([]byte, error)) (body []byte, err error) {
-	from, to, ok := sdp.Find(m.Value(message.KContentType), m.Body)
-	if !ok {
+// editSDP changes the first SDP of a message, if there is any. Further ones in a multipart
+// body are rewritten without taking part in offer and answer. a may be nil.
+func (as *anchors) editSDP(a *anchor, from quality.End, m *message.Message, change func(body, dst []byte) ([]byte, error)) (body []byte, err error) {
+	out, found := sdp.Replace(as.body[:0], m.Value(message.KContentType), m.Body, func(n int, description, dst []byte) []byte {
+		if n == 0 {
+			dst, err = change(description, dst)
+		} else {
+			dst, _ = as.rewrite(a, from, description, dst) // unreadable SDP is left out
+		}
+		return dst
+	})
+	if !found {
 		return nil, nil
 	}
-	as.body = append(as.body[:0], m.Body[:from]...)
-	as.body, err = change(m.Body[from:to], as.body)
-	as.body = append(as.body, m.Body[to:]...)
-	return as.body, err
+	if tape := as.shard.ladder.tape; tape != nil && a != nil && a.bridgesSRTP() {
+		tape.Guard(a.id) // the message may leave with keys that it did not arrive with
+	}
+	as.body = out
+	return out, err
+}
+
+// bridgesSRTP reports whether the edge negotiates SRTP with each end of the call.
+func (a *anchor) bridgesSRTP() bool {
+	if a.session != nil {
+		return a.session.Side(quality.Callee).SRTP != media.SRTPPassthrough
+	}
+	return a.callee.SRTP != media.SRTPPassthrough
 }
 
 // invited is the last INVITE of an end that brought an offer.
@@ -31,7 +49,7 @@ type invited struct {
 
 // offer is a request or a response that may bring an offer of one end.
 func (as *anchors) offer(a *anchor, from quality.End, m *message.Message, late bool) ([]byte, error) {
-	return as.editSDP(m, func(body, dst []byte) ([]byte, error) {
+	return as.editSDP(a, from, m, func(body, dst []byte) ([]byte, error) {
 		session, err := a.live()
 		if err != nil {
 			return dst, err
@@ -46,17 +64,20 @@ func (as *anchors) offer(a *anchor, from quality.End, m *message.Message, late b
 // plain is a message whose SDP nothing comes of. Without ports, or when it
 // cannot be read, nothing of it is seen.
 func (as *anchors) plain(a *anchor, from quality.End, m *message.Message) []byte {
-	b, _ := as.editSDP(m, func(body, dst []byte) ([]byte, error) {
-		if a != nil && a.session != nil {
-			return a.session.Rewrite(from, body, dst)
-		}
-		var d sdp.Description
-		if err := d.Read(body); err != nil {
-			return dst, err
-		}
-		return d.Append(dst, &sdp.Edit{Addr: as.shard.edge.relay.Address(d.Addr()), Hide: true}), nil
-	})
+	b, _ := as.editSDP(a, from, m, func(body, dst []byte) ([]byte, error) { return as.rewrite(a, from, body, dst) })
 	return b
+}
+
+// rewrite appends SDP as the other end gets it, without changing the session. a may be nil.
+func (as *anchors) rewrite(a *anchor, from quality.End, body, dst []byte) ([]byte, error) {
+	if a != nil && a.session != nil {
+		return a.session.Rewrite(from, body, dst)
+	}
+	var d sdp.Description
+	if err := d.Read(body); err != nil {
+		return dst, err
+	}
+	return d.Append(dst, &sdp.Edit{Addr: as.shard.edge.relay.Address(d.Addr()), Hide: true, StripKeys: a != nil && a.bridgesSRTP()}), nil
 }
 
 // answer is a response of one end. counts says that it is of the dialog that
@@ -79,7 +100,7 @@ func (as *anchors) answer(a *anchor, from quality.End, m *message.Message, count
 		}
 		return b
 	}
-	b, err := as.editSDP(m, func(body, dst []byte) ([]byte, error) {
+	b, err := as.editSDP(a, from, m, func(body, dst []byte) ([]byte, error) {
 		return a.session.Answer(from, m.Status >= 200, up && m.Status >= 200, body, dst)
 	})
 	if err != nil {
@@ -93,6 +114,9 @@ func (as *anchors) response(inv *invite, m *message.Message) []byte {
 	a := as.calls[inv.id]
 	if a == nil {
 		return as.hidden(inv.trunk, inv.legs[len(inv.legs)-1].flow, m)
+	}
+	if a.earlier != nil && m.Status/100 == 2 {
+		a.resume(inv, m)
 	}
 	d := as.shard.dialogs.up[inv.id]
 	return as.answer(a, quality.Callee, m, d == nil || d.owns(token.ToCallee, m), true)
@@ -143,7 +167,7 @@ func (as *anchors) insideBody(a *anchor, from quality.End, m *message.Message, p
 	switch {
 	case answers && a.session != nil && a.session.Late(from.Other()):
 		up := m.Method == message.ACK || a.alone || as.shard.dialogs.up[a.id] != nil
-		p.Body, err = as.editSDP(m, func(body, dst []byte) ([]byte, error) {
+		p.Body, err = as.editSDP(a, from, m, func(body, dst []byte) ([]byte, error) {
 			return a.session.Answer(from, m.Method == message.ACK, up, body, dst)
 		})
 		if err != nil {

@@ -84,11 +84,13 @@ func (e *Edge) mediaRefused(a *anchor, from quality.End, err error) {
 
 // alone anchors a dialog of another edge.
 func (as *anchors) alone(f transport.Flow, top *topology, p *dialogRequest) (*anchor, error) {
-	caller, callee := f.Peer.Addr(), p.next.addr.Addr()
+	caller, callee := f.Peer, p.next.addr
 	if p.Token.Direction == token.ToCaller {
 		caller, callee = callee, caller
 	}
-	a, err := as.open(p.Token.Call, p.trunk, caller, callee)
+	e, g := as.shard.edge, top.mediaGateway(top.routeByHash[p.Token.Route], callee)
+	a, err := as.open(p.Token.Call, p.trunk,
+		e.callerSide(top, p.trunk, top.listenerByHash(p.Token.In), caller.Addr()), e.calleeSide(top, g, top.listenerByHash(p.Token.Out), callee.Addr()))
 	if err != nil {
 		return nil, err
 	}
@@ -128,6 +130,10 @@ func (e *Edge) mediaEvent(ev media.Event) {
 	defer s.finishStep(now)
 	if a.session != ev.Session {
 		return // over meanwhile
+	}
+	if ev.Kind == media.Outdated {
+		s.media.keep(a)
+		return
 	}
 	s.ladder.resume(a.id, now)
 	attrs := []slog.Attr{slog.String(observe.KeyCall, a.id.String()), slog.String(observe.KeyTrunk, string(a.trunk.id))}

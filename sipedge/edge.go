@@ -177,7 +177,7 @@ func New(p Parts) (*Edge, error) {
 	if err := e.certs.load(p.Config); err != nil {
 		return nil, err
 	}
-	if e.relay, err = openRelay(p.Config, media.Options{Net: p.Net, OnEvent: e.mediaEvent, Panicked: e.alerts.mediaPanicked}); err != nil {
+	if e.relay, err = openRelay(p.Config, media.Options{Net: p.Net, OnEvent: e.mediaEvent, Panicked: e.alerts.mediaPanicked, Sealer: keySealer{e}}); err != nil {
 		return nil, err
 	}
 	if e.relay != nil && e.relay.Unhurried() != nil {

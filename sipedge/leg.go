@@ -56,15 +56,16 @@ func (inv *invite) attempt(ef call.Effect, now call.Instant) {
 		s.ladder.noteNext(last)
 	}
 	p := &inv.targets.plans[ef.Target]
-	if ef.Branch > 0 {
-		s.media.nextGateway(inv, p.target.Addr.Addr())
-	}
 	inv.legs = append(inv.legs[:ef.Branch], leg{inv: inv, n: ef.Branch, began: now, gateway: p.gateway, addr: p.target.Addr})
 	l := &inv.legs[ef.Branch]
 	inv.useRoute(l.gateway.route)
 	inv.gateway = l.gateway.id
 	if inv.route.Authority != inv.decision.Authority {
 		inv.noteCrossing()
+	}
+	if !s.media.prepareLeg(l, p) {
+		s.enqueue(call.Event{Kind: call.Broken, Branch: l.n})
+		return
 	}
 	m := inv.request
 	if l.wantsTCP(now) {

@@ -20,7 +20,7 @@ const margin = 300
 // there, on both ends, and did not fail lately.
 func (l *leg) wantsTCP(now call.Instant) bool {
 	t, inv := l.target(), l.inv
-	return t.HasTCP && t.Proto == transport.UDP && len(inv.request.Raw)+margin > maxUDP &&
+	return t.HasTCP && t.Proto == transport.UDP && len(inv.request.Raw)+margin+l.gateway.keyOverhead() > maxUDP &&
 		inv.topology.tcpListener(inv.route, t.Addr.Addr()) >= 0 &&
 		!inv.shard.edge.bigTCP.failed(t.Addr, now)
 }

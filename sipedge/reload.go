@@ -3,6 +3,7 @@ package sipedge
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/speakops/sipedge/configs"
@@ -55,6 +56,8 @@ func (e *Edge) sameMedia(a, b *configs.Edge) error {
 		return errors.New("calls are to be anchored, and no relay is open: restart the edge for that (it drains first)")
 	case e.relay != nil && x != y:
 		return errors.New("media has changed in address, ports, inactivity or realtime: restart the edge for that (it drains first)")
+	case e.relay != nil && !slices.EqualFunc(a.SIP.Listen, b.SIP.Listen, func(x, y configs.Listener) bool { return x.MediaAddress == y.MediaAddress }):
+		return errors.New("a listener's media_address has changed: restart the edge for that (it drains first)")
 	}
 	return nil
 }

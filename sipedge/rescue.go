@@ -66,7 +66,7 @@ func (inv *invite) takeOver(own, other *route, now call.Instant) string {
 		result = rescueNobody
 	case !own.rescues.Take(s.edge.wall(now)):
 		result = rescueOverRate
-	case s.media.changeRoute(inv, inv.targets.plans[before].target.Addr.Addr()) != nil:
+	case s.media.changeRoute(inv) != nil:
 		result = rescueNoMedia
 	}
 	if result != rescueTaken {

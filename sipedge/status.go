@@ -63,7 +63,7 @@ func (st *status) mediaPackets(yield func(result string, n uint64)) {
 		n      uint64
 	}{
 		{"relayed", c.Relayed.Load()}, {"stranger", c.Stranger.Load()}, {"unanswered", c.Unanswered.Load()}, {"malformed", c.Malformed.Load()},
-		{"nowhere", c.Nowhere.Load()}, {"unsent", c.Unsent.Load()}, {"no_ports", c.NoPorts.Load()},
+		{"nowhere", c.Nowhere.Load()}, {"unsent", c.Unsent.Load()}, {"no_ports", c.NoPorts.Load()}, {"srtp_rejected", c.SRTPRejected.Load()},
 	} {
 		yield(x.result, x.n)
 	}

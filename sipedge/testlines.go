@@ -177,8 +177,8 @@ func (ls *testLines) open(p posted, m *message.Message, now call.Instant) {
 	}
 	if l.Talks() && e.relay != nil {
 		a := &anchor{id: inv.id, shard: ls.shard, trunk: inv.trunk, line: true}
-		a.caller, _ = e.sides(inv.trunk, inv.source.Addr(), inv.source.Addr())
-		a.caller.Addr = e.mediaAddress(m, a.caller.Addr)
+		a.caller = e.callerSide(inv.topology, inv.trunk, int(inv.flow.Listener), inv.source.Addr())
+		a.caller.Addr = e.mediaAddress(m, &a.caller)
 		ssrc := rand.Uint32()
 		c.voice = testline.NewVoice(l, testline.Chance{SSRC: ssrc, Seq: uint16(rand.Uint32()), Stamp: rand.Uint32()}, e.relay.Now())
 		var err error

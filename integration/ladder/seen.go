@@ -12,6 +12,11 @@ import (
 // it happens in.
 var unseen = map[string]string{
 	"TestAnchoredCallOutlivesARestart":          "the memory of the last run is gone",
+	"TestAsymmetricPeers":                       "the memory of the last run is gone",
+	"TestListenerMediaAddress":                  "the memory of the last run is gone",
+	"TestBridgedCallOutlivesAKill/never":        "the memory of the last run is gone",
+	"TestBridgedCallOutlivesAKill/required":     "the memory of the last run is gone",
+	"TestAnotherEdgeBridgesWithTheNextOffer":    "the memory of the edge that was there before is gone",
 	"TestCDRHasTheCarriersKey/readopted":        "the memory of the last run is gone",
 	"TestAnotherEdgeAnchorsWithTheNextOffer":    "the memory of the edge that was there before is gone",
 	"TestDrainLetsAnchoredCallsFinish":          "the memory of the last run is gone",
