@@ -43,6 +43,7 @@ type bandwidthOrder struct {
 	Created    string   `xml:"OrderCreateDate"`
 	Modified   string   `xml:"LastModifiedDate"`
 	FOC        string   `xml:"ActualFocDate"`
+	ListedFOC  string   `xml:"ActualFOCDate"` // the spelling in the order list
 	Partial    string   `xml:"PartialPort"`
 	Triggered  string   `xml:"Triggered"`
 	PortType   string   `xml:"PortType"`
@@ -77,7 +78,7 @@ func (bandwidth) read(r *Reader, p *Port, body []byte) (string, error) {
 	if stateKey(o.Wireless) == "true" || stateKey(o.NumberType) == "mobile" {
 		p.Type = routing.Mobile
 	}
-	p.setFOC(p.parseFOC(o.FOC, r.Zone))
+	p.setFOC(p.parseFOC(cmp.Or(o.FOC, o.ListedFOC), r.Zone))
 	for _, text := range o.Numbers {
 		n, err := american(text)
 		if err != nil {

@@ -101,12 +101,21 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 // Port asks for an order. Errors: *LaterError, *RefusedError, *UnreadError, and what an order
 // cannot have.
 func (c *Client) Port(ctx context.Context, id string) (*carrier.Port, error) {
+	return c.port(ctx, id, func([]byte) {})
+}
+
+// port implements Port, and passes each page of the order to observe.
+func (c *Client) port(ctx context.Context, id string, observe func(body []byte)) (*carrier.Port, error) {
 	path, err := c.account.Find(id)
 	if err != nil {
 		return nil, err
 	}
 	p := &carrier.Port{ID: id}
-	if err := c.pages(ctx, id, path, func(_ string, body []byte) (string, error) { return c.account.Read(p, body) }); err != nil {
+	err = c.pages(ctx, id, path, func(_ string, body []byte) (string, error) {
+		observe(body)
+		return c.account.Read(p, body)
+	})
+	if err != nil {
 		return p, err
 	}
 	if more := p.Supplement(); more != nil {
