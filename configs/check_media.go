@@ -7,15 +7,25 @@ import (
 )
 
 // Anchors says whether calls of a trunk over a route have their media relayed. A
-// trunk that hides always has: addresses in SDP would give the inside away.
+// trunk that hides always has: addresses in SDP would give the inside away. So does a
+// route with a gateway whose egress.srtp is not passthrough.
 func Anchors(t *Trunk, r *Route) bool {
 	if r.Builtin != "" {
 		return false
+	}
+	if r.bridgesSRTP() {
+		return true
 	}
 	if t.Hide || r.Media == "" {
 		return t.Media == "anchor"
 	}
 	return r.Media == "anchor"
+}
+
+func (g *Gateway) bridgesSRTP() bool { return g.Egress.SRTP == "required" || g.Egress.SRTP == "never" }
+
+func (r *Route) bridgesSRTP() bool {
+	return slices.ContainsFunc(r.Gateways, func(g Gateway) bool { return g.bridgesSRTP() })
 }
 
 // HasMedia says whether the edge may have media of its own or of others.
@@ -62,10 +72,58 @@ func (c *checker) media() {
 	}
 	for i := range c.edge.Routes {
 		c.routeMedia(under(at("routes", i), "media"), &c.edge.Routes[i])
+		for j := range c.edge.Routes[i].Gateways {
+			c.gatewayMedia(under(at(under(at("routes", i), "gateways"), j), "egress"), &c.edge.Routes[i], &c.edge.Routes[i].Gateways[j])
+		}
+	}
+	for i := range c.edge.Trunks {
+		if t := &c.edge.Trunks[i]; t.AsymmetricRTP && !t.anchorsSome(c.edge) {
+			c.warn(under(at("trunks", i), "asymmetric_rtp"), onlyAnchored)
+		}
+	}
+	for i, l := range c.edge.SIP.Listen {
+		c.listenerMedia(under(at("sip.listen", i), "media_address"), l.MediaAddress)
 	}
 	if c.edge.HasMedia() {
 		c.anchored(m)
 	}
+}
+
+const onlyAnchored = "has no effect, because none of its calls is anchored; set media: anchor on the trunk or the route"
+
+func (c *checker) listenerMedia(path string, a netip.Addr) {
+	switch {
+	case !a.IsValid():
+	case a.IsUnspecified() || a.IsMulticast() || a.Is4In6() || a.Zone() != "":
+		c.mistake(path, a.String()+" cannot be written into SDP", "write an IPv4 or IPv6 address of this host that the listener's peers can reach")
+	case !c.edge.HasMedia():
+		c.warn(path, onlyAnchored)
+	}
+}
+
+func (c *checker) gatewayMedia(path string, r *Route, g *Gateway) {
+	if g.Egress.AsymmetricRTP && !slices.ContainsFunc(c.edge.Trunks, func(t Trunk) bool { return Anchors(&t, r) }) {
+		c.warn(under(path, "asymmetric_rtp"), onlyAnchored)
+	}
+	path = under(path, "srtp")
+	if g.Egress.SRTP != "" {
+		c.enum(path, g.Egress.SRTP, "passthrough", "required", "never")
+	}
+	if g.bridgesSRTP() && r.Media == "direct" {
+		c.mistake(path, g.Egress.SRTP+" needs the media to pass through the edge, but the route has media: direct", "remove one of the two")
+	}
+	switch hop, err := ParseHop(g.URI); {
+	case g.Egress.SRTP == "required" && err == nil && hop.Transport != "tls":
+		c.warn(path, "required: SRTP keys travel to this gateway without TLS, where anyone on the path can read them; add transport=tls to its uri")
+	case g.Egress.SRTP == "never" && !c.trunksCanUseTLS():
+		c.warn(path, "never: SRTP keys travel to callers without TLS, where anyone on the path can read them; let trunks that offer SRTP use a TLS listener")
+	}
+}
+
+func (c *checker) trunksCanUseTLS() bool {
+	return slices.ContainsFunc(c.edge.SIP.Listen, func(l Listener) bool {
+		return l.Transport == "tls" && slices.ContainsFunc(c.edge.Trunks, func(t Trunk) bool { return t.Listener == "" || t.Listener == l.Name })
+	})
 }
 
 func (c *checker) routeMedia(path string, r *Route) {
@@ -86,7 +144,11 @@ func (c *checker) routeMedia(path string, r *Route) {
 // anchored asks whether there are ports for what the trunks may send.
 func (c *checker) anchored(m Media) {
 	if !m.Address.IsValid() {
-		c.mistake("media.address", "is missing, and media: anchor and test lines need it", "write the address that the peers send media to")
+		needs := "media: anchor and test lines need it"
+		if slices.ContainsFunc(c.edge.Routes, func(r Route) bool { return r.bridgesSRTP() }) {
+			needs = "egress.srtp needs it, because the edge relays the media of such routes"
+		}
+		c.mistake("media.address", "is missing, and "+needs, "write the address that the peers send media to")
 		return
 	}
 	first, last := int(m.Ports.First), int(m.Ports.Last)
