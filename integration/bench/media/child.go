@@ -18,7 +18,7 @@ import (
 )
 
 // child is this program as a relay in a process of its own, so that its CPU time
-// is nobody else's. It reads "a b" and writes "toA toB", a line each.
+// is nobody else's. It reads "a b suite" and writes "toA toB key", a line each.
 type child struct {
 	cmd *exec.Cmd
 	in  io.WriteCloser
@@ -43,19 +43,19 @@ func startChild(kind string) (*child, error) {
 	return c, c.cmd.Start()
 }
 
-func (c *child) join(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) {
-	if _, err = fmt.Fprintf(c.in, "%s %s\n", a, b); err != nil {
-		return
+func (c *child) join(a, b netip.AddrPort, s suite) (joined, error) {
+	if _, err := fmt.Fprintf(c.in, "%s %s %q\n", a, b, s); err != nil {
+		return joined{}, err
 	}
 	line, err := c.out.ReadString('\n')
 	if err != nil {
-		return
+		return joined{}, err
 	}
-	var x, y string
-	if _, err = fmt.Sscan(line, &x, &y); err != nil {
-		return toA, toB, fmt.Errorf("%q: %w", line, err)
+	var x, y, key string
+	if _, err = fmt.Sscanf(line, "%s %s %q", &x, &y, &key); err != nil {
+		return joined{}, fmt.Errorf("%q: %w", line, err)
 	}
-	return netip.MustParseAddrPort(x), netip.MustParseAddrPort(y), nil
+	return joined{netip.MustParseAddrPort(x), netip.MustParseAddrPort(y), key}, nil
 }
 
 func (c *child) pid() int { return c.cmd.Process.Pid }
@@ -79,40 +79,41 @@ func serve(kind string) {
 			os.Exit(1)
 		}
 		defer r.Close()
-		join = func(a, b netip.AddrPort) (netip.AddrPort, netip.AddrPort, error) { return edgeJoin(r, a, b) }
+		join = func(a, b netip.AddrPort, s suite) (joined, error) { return edgeJoin(r, a, b, s) }
 	}
 	in := bufio.NewScanner(os.Stdin)
 	for in.Scan() {
-		var x, y string
-		if _, err := fmt.Sscan(in.Text(), &x, &y); err != nil {
+		var x, y, s string
+		if _, err := fmt.Sscanf(in.Text(), "%s %s %q", &x, &y, &s); err != nil {
 			fmt.Println(err)
 			continue
 		}
-		toA, toB, err := join(netip.MustParseAddrPort(x), netip.MustParseAddrPort(y))
+		call, err := join(netip.MustParseAddrPort(x), netip.MustParseAddrPort(y), suite(s))
 		if err != nil {
 			fmt.Println(err)
 			continue
 		}
-		fmt.Println(toA, toB)
+		fmt.Printf("%s %s %q\n", call.toA, call.toB, call.key)
 	}
 }
 
 // edgeJoin sets a call up as an INVITE and its 200 do.
-func edgeJoin(r *media.Relay, a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) {
-	side := media.Side{Addr: home, Policy: sdp.Policy{Loopback: true}}
-	s, err := r.Session(nil, side, side)
+func edgeJoin(r *media.Relay, a, b netip.AddrPort, crypto suite) (joined, error) {
+	caller := media.Side{Addr: home, Policy: sdp.Policy{Loopback: true}}
+	callee := caller
+	if crypto != "" {
+		callee.SRTP = media.SRTPNever
+	}
+	s, err := r.Session(nil, caller, callee)
 	if err != nil {
-		return
+		return joined{}, err
 	}
-	out, err := s.Offer(quality.Caller, 1, false, describe(a), nil)
+	offer, err := s.Offer(quality.Caller, 1, false, crypto.offer(a), nil)
 	if err != nil {
-		return
+		return joined{}, err
 	}
-	toB = place(out)
-	if out, err = s.Answer(quality.Callee, true, true, describe(b), nil); err != nil {
-		return
-	}
-	return place(out), toB, nil
+	answer, err := s.Answer(quality.Callee, true, true, describe(b), nil)
+	return joined{place(answer), place(offer), keyIn(answer)}, err
 }
 
 func describe(at netip.AddrPort) []byte {
@@ -129,7 +130,7 @@ func place(body []byte) netip.AddrPort {
 
 // floorJoin is the least a Go program does: two sockets per call, a goroutine
 // each, no look at what passes.
-func floorJoin(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) {
+func floorJoin(a, b netip.AddrPort, _ suite) (call joined, err error) {
 	first, err := net.ListenUDP("udp4", net.UDPAddrFromAddrPort(netip.AddrPortFrom(home, 0)))
 	if err != nil {
 		return
@@ -150,5 +151,5 @@ func floorJoin(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) {
 	}
 	go pass(first, second, b)
 	go pass(second, first, a)
-	return first.LocalAddr().(*net.UDPAddr).AddrPort(), second.LocalAddr().(*net.UDPAddr).AddrPort(), nil
+	return joined{toA: first.LocalAddr().(*net.UDPAddr).AddrPort(), toB: second.LocalAddr().(*net.UDPAddr).AddrPort()}, nil
 }

@@ -49,9 +49,9 @@ func startEngine(realtime bool) (*engine, error) {
 	return nil, fmt.Errorf("rtpengine does not answer: %w", err)
 }
 
-func (e *engine) join(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) {
+func (e *engine) join(a, b netip.AddrPort, s suite) (call joined, err error) {
 	id := "call-" + strconv.Itoa(e.n)
-	offer, err := e.ask(map[string]string{"command": "offer", "call-id": id, "from-tag": "a", "sdp": string(describe(a))})
+	offer, err := e.ask(map[string]string{"command": "offer", "call-id": id, "from-tag": "a", "sdp": string(s.offer(a)), "transport-protocol": "RTP/AVP"})
 	if err != nil {
 		return
 	}
@@ -59,8 +59,8 @@ func (e *engine) join(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) 
 	if err != nil {
 		return
 	}
-	toA, toB = place([]byte(answer)), place([]byte(offer))
-	if !toA.IsValid() || !toB.IsValid() {
+	call = joined{place([]byte(answer)), place([]byte(offer)), keyIn([]byte(answer))}
+	if !call.toA.IsValid() || !call.toB.IsValid() {
 		err = fmt.Errorf("no address in %q or %q", offer, answer)
 	}
 	return
@@ -71,7 +71,7 @@ func (e *engine) ask(fields map[string]string) (sdp string, err error) {
 	e.n++
 	var b strings.Builder
 	fmt.Fprintf(&b, "c%d d", e.n)
-	for _, k := range []string{"call-id", "command", "from-tag", "sdp", "to-tag"} { // bencode wants them sorted
+	for _, k := range []string{"call-id", "command", "from-tag", "sdp", "to-tag", "transport-protocol"} { // bencode wants them sorted
 		if v, ok := fields[k]; ok {
 			fmt.Fprintf(&b, "%d:%s%d:%s", len(k), k, len(v), v)
 		}

@@ -13,6 +13,8 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/pion/rtp"
+	"github.com/pion/srtp/v3"
 	"golang.org/x/sys/unix"
 )
 
@@ -21,6 +23,8 @@ type phone struct {
 	at  netip.AddrPort // of the socket that it shares with others
 	to  netip.AddrPort // where it sends to
 	seq uint16
+
+	out, in *srtp.Context // nil for plain RTP
 }
 
 // generator plays both ends of all calls: one thread sends, one listens. On a
@@ -33,15 +37,18 @@ type generator struct {
 	sockets []*socket
 	order   []int // phones as they send: those of one socket in turn
 	next    int
+	sending rtp.Header // scratch space of the sender
 
-	sent   int
-	mu     sync.Mutex // of what follows
-	heard  []counted  // by slot of stalls
-	stalls *stalls    // nil: it is only warming up
-	came   int        // packets
-	astray int
-	stop   atomic.Bool
-	done   sync.WaitGroup
+	sent    int
+	mu      sync.Mutex // of what follows
+	heard   []counted  // by slot of stalls
+	stalls  *stalls    // nil: it is only warming up
+	came    int        // packets
+	astray  int
+	garbled int
+	header  rtp.Header // scratch space of the listener
+	stop    atomic.Bool
+	done    sync.WaitGroup
 }
 
 // perSide is how many sockets the callers share, and the callees: so many that
@@ -137,6 +144,10 @@ func (g *generator) send() {
 	binary.BigEndian.PutUint32(b[4:], uint32(p.seq)*160)
 	binary.BigEndian.PutUint32(b[8:], uint32(i+1))
 	binary.BigEndian.PutUint64(b[12:], uint64(time.Now().UnixNano()))
+	if p.out != nil {
+		b, _ = p.out.EncryptRTP(b, b, &g.sending) // in place; it fails only on a malformed header
+	}
+	s.setSize(len(b))
 	g.next = (g.next + 1) % len(g.order)
 	if s.full() || g.socketOf(g.order[g.next]) != s {
 		g.sent += s.flush()
@@ -172,10 +183,20 @@ func (g *generator) take(b []byte, from netip.AddrPort, at time.Time) {
 	switch {
 	case i < 0 || i >= len(g.phones) || g.phones[i^1].to != from:
 		g.astray++ // another call's, or from a port that it was not told
+	case !g.intact(&g.phones[i^1], b):
+		g.garbled++
 	case g.stalls != nil:
 		left := time.Unix(0, int64(binary.BigEndian.Uint64(b[12:])))
 		g.heard[g.stalls.slot(left)].add(at.Sub(left))
 	}
+}
+
+// intact decrypts a packet in place if its receiver uses SRTP, and checks its payload.
+func (g *generator) intact(receiver *phone, b []byte) bool {
+	if receiver.in != nil {
+		b, _ = receiver.in.DecryptRTP(b, b, &g.header) // nil on failure
+	}
+	return len(b) == packetSize && binary.BigEndian.Uint64(b[packetSize-8:]) == 0
 }
 
 // measure counts from now on what is sent and heard.

@@ -20,6 +20,10 @@
 //	sipedge    package sipedge/media, measuring quality as it does for calls
 //	rtpengine  in user space, if it is installed (apt-get install rtpengine-daemon)
 //
+// With -srtp behind its name a relay bridges callers that use SRTP (-suite) to callees that
+// use plain RTP: it decrypts half of the packets and encrypts the other half. The generator
+// verifies the payload of every packet.
+//
 // With -rt behind its name a relay has real-time priority: media.realtime, which is
 // sipedge's default where the kernel allows it, and --scheduling=rr of rtpengine. On a machine
 // whose processors the generator shares, latency without it tells how long a thread
@@ -45,23 +49,37 @@ var home = netip.MustParseAddr("127.0.0.1")
 // relay is one contestant: a process, and how calls are set up in it.
 type relay interface {
 	// join sets one call up between two addresses and says where each of its ends
-	// sends to.
-	join(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error)
+	// sends to. With a suite, a uses SRTP.
+	join(a, b netip.AddrPort, s suite) (joined, error)
 	pid() int
 	close()
 }
 
+// joined is a call as a relay has set it up.
+type joined struct {
+	toA, toB netip.AddrPort
+	key      string // of the relay's SRTP toward a
+}
+
+// srtpLimit is the most that bridging may cost, relative to rtpengine.
+const srtpLimit = 0.7
+
 func main() {
 	calls := flag.String("calls", "500", "two-way calls at once; several after one another: 250,500")
 	seconds := flag.Int("seconds", 10, "time of each measurement")
-	which := flag.String("relays", "direct,floor,sipedge,rtpengine,sipedge-rt,rtpengine-rt", "which, in which order")
-	max := flag.Float64("max", 0, "fail when sipedge costs more than this times the floor, or more than rtpengine, loses a packet, or adds more than -added; 0 only prints")
+	which := flag.String("relays", "direct,floor,sipedge,rtpengine,sipedge-srtp,rtpengine-srtp,sipedge-rt,rtpengine-rt", "which, in which order")
+	max := flag.Float64("max", 0, "fail when sipedge costs more than this times the floor, more than rtpengine (with SRTP: 0.7 times that), loses a packet, or adds more than -added; 0 only prints")
 	added := flag.Duration("added", time.Millisecond, "with -max: latency that sipedge may add, 99th percentile")
+	crypto := flag.String("suite", "AES_CM_128_HMAC_SHA1_80", "of the -srtp relays; or AEAD_AES_128_GCM, AEAD_AES_256_GCM")
 	child := flag.String("child", "", "run as a relay: floor, sipedge or sipedge-rt (used by the program itself)")
 	flag.Parse()
 	if *child != "" {
 		serve(*child)
 		return
+	}
+	if _, known := profiles[suite(*crypto)]; !known {
+		fmt.Fprintf(os.Stderr, "-suite %q is not supported; see -help\n", *crypto)
+		os.Exit(2)
 	}
 	alone()
 	ok := true
@@ -71,7 +89,7 @@ func main() {
 			fmt.Fprintf(os.Stderr, "-calls %q: want numbers from 1 to %d\n", *calls, maxCalls)
 			os.Exit(2)
 		}
-		got, err := contest(n, time.Duration(*seconds)*time.Second, *which)
+		got, err := contest(n, time.Duration(*seconds)*time.Second, *which, suite(*crypto))
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
@@ -89,7 +107,7 @@ func main() {
 const maxCalls = 3000
 
 // contest measures the relays one after the other and prints a line of each.
-func contest(calls int, long time.Duration, which string) (map[string]result, error) {
+func contest(calls int, long time.Duration, which string, s suite) (map[string]result, error) {
 	got := map[string]result{}
 	fmt.Printf("%d two-way calls\n", calls)
 	out := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
@@ -99,7 +117,7 @@ func contest(calls int, long time.Duration, which string) (map[string]result, er
 			fmt.Fprintln(out, name+"\tnot installed: apt-get install rtpengine-daemon")
 			continue
 		}
-		r, err := measure(name, calls, long)
+		r, err := measure(name, calls, long, s)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
@@ -125,7 +143,11 @@ func fair(got map[string]result, limit float64, added time.Duration) bool {
 			ok = false
 		}
 	}
-	for _, name := range [...]string{"sipedge", "sipedge" + realtimeMark} {
+	if ours, theirs := got["sipedge"+srtpMark], got["rtpengine"+srtpMark]; theirs.cpu > 0 && ours.cpu > theirs.cpu*srtpLimit {
+		fmt.Printf("with SRTP, sipedge costs %.2f times what rtpengine does; the limit is %.2f\n", ours.cpu/theirs.cpu, srtpLimit)
+		ok = false
+	}
+	for _, name := range [...]string{"sipedge", "sipedge" + srtpMark, "sipedge" + realtimeMark} {
 		if r := got[name]; r.lost > r.fullHere {
 			fmt.Printf("%s lost %d packets, %d of them for its full receive buffers\n", name, r.lost-r.fullHere, r.full)
 			ok = false
@@ -166,7 +188,10 @@ type result struct {
 	calm50, calm99              time.Duration // of packets sent then
 }
 
-func measure(name string, calls int, long time.Duration) (result, error) {
+func measure(name string, calls int, long time.Duration, s suite) (result, error) {
+	if !strings.HasSuffix(name, srtpMark) {
+		s = ""
+	}
 	r, err := open(name)
 	if err != nil {
 		return result{}, err
@@ -180,9 +205,14 @@ func measure(name string, calls int, long time.Duration) (result, error) {
 	there, here := map[uint16]bool{}, map[uint16]bool{} // ports
 	for i := 0; i < len(g.phones); i += 2 {
 		a, b := &g.phones[i], &g.phones[i+1]
-		if a.to, b.to, err = r.join(a.at, b.at); err != nil {
+		call, err := r.join(a.at, b.at, s)
+		if err == nil && s != "" {
+			err = a.protect(s, call.key)
+		}
+		if err != nil {
 			return result{}, fmt.Errorf("call %d: %w", i/2, err)
 		}
+		a.to, b.to = call.toA, call.toB
 		there[a.to.Port()], there[b.to.Port()], here[a.at.Port()], here[b.at.Port()] = true, true, true, true
 	}
 	g.run(time.Second) // ports lock, caches warm
@@ -196,6 +226,9 @@ func measure(name string, calls int, long time.Duration) (result, error) {
 	heard, calm := g.results()
 	if g.astray > 0 {
 		return result{}, fmt.Errorf("%d packets came from where they should not", g.astray)
+	}
+	if g.garbled > 0 {
+		return result{}, fmt.Errorf("%d packets could not be decrypted or had a wrong payload", g.garbled)
 	}
 	res := result{
 		rate: float64(g.sent) / took.Seconds(), lost: g.sent - heard.all, full: refused(there) - full, fullHere: refused(here) - fullHere,
@@ -216,9 +249,9 @@ func open(name string) (relay, error) {
 	switch name {
 	case "direct":
 		return direct{}, nil
-	case "floor", "sipedge", "sipedge" + realtimeMark:
-		return startChild(name)
-	case "rtpengine", "rtpengine" + realtimeMark:
+	case "floor", "sipedge", "sipedge" + realtimeMark, "sipedge" + srtpMark:
+		return startChild(strings.TrimSuffix(name, srtpMark))
+	case "rtpengine", "rtpengine" + srtpMark, "rtpengine" + realtimeMark:
 		return startEngine(strings.HasSuffix(name, realtimeMark))
 	}
 	return nil, fmt.Errorf("no such relay")
@@ -227,6 +260,6 @@ func open(name string) (relay, error) {
 // direct is no relay at all.
 type direct struct{}
 
-func (direct) join(a, b netip.AddrPort) (toA, toB netip.AddrPort, err error) { return b, a, nil }
-func (direct) pid() int                                                      { return 0 }
-func (direct) close()                                                        {}
+func (direct) join(a, b netip.AddrPort, _ suite) (joined, error) { return joined{toA: b, toB: a}, nil }
+func (direct) pid() int                                          { return 0 }
+func (direct) close()                                            {}

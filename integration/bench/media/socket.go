@@ -24,6 +24,9 @@ const batchSize = 32
 // packetSize is 20 ms of G.711 in RTP.
 const packetSize = 172
 
+// maxTag is the longest SRTP authentication tag.
+const maxTag = 16
+
 // mmsghdr is what sendmmsg(2) and recvmmsg(2) want of each packet.
 type mmsghdr struct {
 	unix.Msghdr
@@ -35,7 +38,7 @@ type batch struct {
 	heads [batchSize]mmsghdr
 	names [batchSize]unix.RawSockaddrInet4
 	iovs  [batchSize]unix.Iovec
-	bytes [batchSize][packetSize]byte
+	bytes [batchSize][packetSize + maxTag]byte
 	notes [batchSize][64]byte // control messages
 }
 
@@ -44,7 +47,7 @@ func (b *batch) lay(notes bool) {
 	for i := range b.heads {
 		h := &b.heads[i]
 		b.iovs[i].Base = &b.bytes[i][0]
-		b.iovs[i].SetLen(packetSize)
+		b.iovs[i].SetLen(len(b.bytes[i]))
 		h.Name, h.Namelen = (*byte)(unsafe.Pointer(&b.names[i])), unix.SizeofSockaddrInet4
 		h.Iov = &b.iovs[i]
 		h.SetIovlen(1)
@@ -86,8 +89,12 @@ func (s *socket) slot(to netip.AddrPort) []byte {
 	i := s.filled
 	s.filled++
 	s.out.names[i] = unix.RawSockaddrInet4{Family: unix.AF_INET, Port: swap(to.Port()), Addr: to.Addr().As4()}
-	return s.out.bytes[i][:]
+	clear(s.out.bytes[i][:])
+	return s.out.bytes[i][:packetSize]
 }
+
+// setSize sets the length of the packet in the last slot.
+func (s *socket) setSize(n int) { s.out.iovs[s.filled-1].SetLen(n) }
 
 func (s *socket) full() bool { return s.filled == batchSize }
 
