@@ -146,8 +146,7 @@ func (a *Auditor) asRevised(d *Decision) bool {
 	if b == nil {
 		return true // the whole of the journal says
 	}
-	for i := range b.Schedule {
-		c := &b.Schedule[i]
+	for _, c := range b.Schedule {
 		if !slices.ContainsFunc(a.chain.lives[d.Number], func(l *life) bool { return l.cutover == c.ID && l.list == c.List }) {
 			continue
 		}

@@ -98,15 +98,22 @@ func newChain() *chain {
 
 // body is a revision as it was written down.
 type body struct {
-	ID       string `json:"id"`
-	Previous string `json:"previous"`
-	Number   uint64 `json:"number"`
-	Schedule []struct {
-		ID    string                   `json:"id"`
-		List  string                   `json:"list"`
-		First routing.RoutingAuthority `json:"first"`
-		Turns []turn                   `json:"turns"`
-	} `json:"schedule"`
+	ID       string       `json:"id"`
+	Previous string       `json:"previous"`
+	Number   uint64       `json:"number"`
+	Schedule []*scheduled `json:"schedule"` // by ID; unchanged cutovers are shared between revisions
+}
+
+// scheduled is one cutover of a revision.
+type scheduled struct {
+	ID    string                   `json:"id"`
+	List  string                   `json:"list"`
+	First routing.RoutingAuthority `json:"first"`
+	Turns []turn                   `json:"turns"`
+}
+
+func (b *body) find(id string) (int, bool) {
+	return slices.BinarySearchFunc(b.Schedule, id, func(s *scheduled, id string) int { return cmp.Compare(s.ID, id) })
 }
 
 type turn struct {
@@ -150,10 +157,14 @@ func (a *Auditor) readChain() {
 	})
 	a.linked(order)
 	aborted := map[string]*Entry{}
+	var deltas []*Entry
 	for _, e := range order {
 		switch e.get("kind") {
 		case "proposed":
 			c.learn(json.RawMessage(e.get("body")))
+			if e.get("changes") != "" {
+				deltas = append(deltas, e)
+			}
 		case "reported":
 			var r struct{ Committed, Prepared json.RawMessage }
 			if json.Unmarshal([]byte(e.get("report")), &r) == nil {
@@ -166,6 +177,9 @@ func (a *Auditor) readChain() {
 			a.commits(e)
 		}
 	}
+	for _, e := range deltas { // last, because a predecessor may be known only from a later report
+		c.learnChanges(e)
+	}
 	for _, n := range slices.Sorted(maps.Keys(c.committed)) {
 		k := c.committed[n]
 		if e := aborted[k.id]; e != nil {
@@ -177,12 +191,40 @@ func (a *Auditor) readChain() {
 	c.index()
 }
 
+// parseBody decodes a revision. It returns nil if text is not one.
+func parseBody(text []byte) *body {
+	var b body
+	if json.Unmarshal(text, &b) != nil || b.ID == "" || slices.Contains(b.Schedule, nil) {
+		return nil
+	}
+	slices.SortStableFunc(b.Schedule, func(x, y *scheduled) int { return cmp.Compare(x.ID, y.ID) })
+	return &b
+}
+
 // learn takes a body from wherever it is written.
 func (c *chain) learn(text json.RawMessage) {
-	var b body
-	if len(text) > 0 && json.Unmarshal(text, &b) == nil && b.ID != "" {
-		c.bodies[b.ID] = &b
+	if b := parseBody(text); b != nil {
+		c.bodies[b.ID] = b
 	}
+}
+
+// learnChanges rebuilds a revision that was journaled as changes to its predecessor. If the
+// predecessor is unknown, the revision stays unknown too.
+func (c *chain) learnChanges(e *Entry) {
+	b := parseBody([]byte(e.get("changes")))
+	if b == nil || c.bodies[b.Previous] == nil {
+		return
+	}
+	changed, dropped := b.Schedule, strings.Fields(e.get("dropped"))
+	b.Schedule = slices.DeleteFunc(slices.Clone(c.bodies[b.Previous].Schedule), func(s *scheduled) bool { return slices.Contains(dropped, s.ID) })
+	for _, s := range changed {
+		if i, found := b.find(s.ID); found {
+			b.Schedule[i] = s
+		} else {
+			b.Schedule = slices.Insert(b.Schedule, i, s)
+		}
+	}
+	c.bodies[b.ID] = b
 }
 
 // linked checks that each entry follows the one before. Copies that lack some
@@ -242,13 +284,10 @@ func (a *Auditor) follows(n uint64, k *commit) {
 		a.found("two_chains", []string{before.Where, k.Where}, "revision %d follows %s, and revision %d is %s", n, next.Previous, n-1, prev.ID)
 		return
 	}
-	for i := range next.Schedule {
-		c := &next.Schedule[i]
+	for _, c := range next.Schedule {
 		var was []turn
-		for j := range prev.Schedule {
-			if prev.Schedule[j].ID == c.ID {
-				was = prev.Schedule[j].Turns
-			}
+		if i, found := prev.find(c.ID); found {
+			was = prev.Schedule[i].Turns
 		}
 		d := differs(was, c.Turns)
 		if !d.IsZero() && !d.After(k.at()) && k.get("because") != "recovery" {
@@ -287,8 +326,7 @@ func (c *chain) index() {
 			continue
 		}
 		live := map[string]*life{}
-		for i := range b.Schedule {
-			s := &b.Schedule[i]
+		for _, s := range b.Schedule {
 			l := open[s.ID]
 			if l == nil || l.list != s.List {
 				l = &life{cutover: s.ID, list: s.List, first: s.First, since: k.at()}

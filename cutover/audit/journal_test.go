@@ -111,6 +111,27 @@ func TestAGoodEvening(t *testing.T) {
 	}
 }
 
+// A revision may be journaled as changes to its predecessor.
+func TestRevisionsJournaledAsChanges(t *testing.T) {
+	audit := func(dropped string) ([]Finding, Totals) {
+		p := evening()
+		p.write("proposed", "revision", revisionID(9), "changes", revisionBody(9), "dropped", dropped)
+		p.write("committed", "revision", revisionID(9), "number", "9", "because", "unanimous")
+		return told(p, nil, decision(1, "a", 12*time.Second, routing.SpeakOps, routing.Cut, 9))
+	}
+	findings, totals := audit("")
+	has(t, findings, "not_the_holder", "a:1", "journal:9") // revision 9 inherits the rollback
+	if totals.Revisions != 4 || len(totals.Unproved) != 0 {
+		t.Errorf("%+v", totals)
+	}
+	findings, _ = audit("c-7")
+	for _, f := range findings {
+		if strings.Join(f.Where, " ") == "a:1 journal:9" {
+			t.Errorf("revision 9 still has the dropped cutover: %v", f)
+		}
+	}
+}
+
 // has wants a finding of a kind that names these lines.
 func has(t *testing.T, findings []Finding, promise string, where ...string) {
 	t.Helper()

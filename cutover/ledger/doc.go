@@ -21,7 +21,7 @@
 //	{prefix}:chain:{chain}:aborted_order list  oldest first
 //	{prefix}:chain:{chain}:reports     hash    edge -> report to the current generation
 //	{prefix}:chain:{chain}:live        hash    cutover -> list, of the committed revision
-//	{prefix}:chain:{chain}:coming      hash    the same of the pending one
+//	{prefix}:chain:{chain}:coming      hash    the same for cutovers that the pending one adds
 //	{prefix}:chain:{chain}:claims      hash    cutover -> how much of its list is indexed
 //	{prefix}:chain:{chain}:numbers     hash    number -> cutover
 //	{prefix}:chain:{chain}:list:SHA256 hash    an immutable list, in parts
@@ -38,7 +38,7 @@
 // # How long
 //
 // Orders, plans, approvals and rehearsals stay until people delete them. The journal
-// keeps the newest million entries, the events the newest 100,000. A list goes a day after the last
+// keeps the newest million entries or 256 MiB, whichever is less; the events the newest 100,000. A list goes a day after the last
 // cutover that had it has left the schedule, or after its upload when none had; the
 // numbers of such a cutover leave the index within minutes, those of a proposal that came
 // to nothing after an hour (Sweep).
@@ -59,4 +59,8 @@
 // tail never leads to two entries of one name; its hash is the SHA-1 of the one
 // before and everything it says. SHA-1 is what a script can compute; here it
 // guards against a second text for a given hash, which nobody can make.
+//
+// A "proposed" entry holds the revision in its field "body". If the schedule is large,
+// most entries have "changes" and "dropped" instead: the body without the cutovers that
+// stay the same, and the IDs of those that end.
 package ledger

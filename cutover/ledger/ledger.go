@@ -220,8 +220,8 @@ func (l *Ledger) body(id cutover.RevisionID, text string, k known) (*cutover.Rev
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.bodies) >= maxBodies {
-		clear(l.bodies)
+	if len(l.bodies) >= maxBodies { // keep the predecessor: it is committed, and large to fetch again
+		maps.DeleteFunc(l.bodies, func(id cutover.RevisionID, _ *cutover.Revision) bool { return id != r.Previous })
 	}
 	l.bodies[id] = r
 	return r, nil

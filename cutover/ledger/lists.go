@@ -76,13 +76,17 @@ func (l *Ledger) List(ctx context.Context, id cutover.ListID) (cutover.List, err
 // them, and their numbers to the index; lists are those the caller has. A cutover
 // whose numbers are all there costs one call.
 func (l *Ledger) Reclaim(ctx context.Context, g cutover.Generation, rev *cutover.Revision, lists []cutover.List) error {
-	return l.claimAll(ctx, Proposal{Generation: g, Revision: rev, Lists: lists})
+	ids := make([]cutover.ID, len(rev.Schedule))
+	for i := range rev.Schedule {
+		ids[i] = rev.Schedule[i].ID
+	}
+	return l.claimAll(ctx, Proposal{Generation: g, Revision: rev, Lists: lists}, ids)
 }
 
-// claimAll claims the numbers of every cutover of a proposal.
-func (l *Ledger) claimAll(ctx context.Context, p Proposal) error {
-	for i := range p.Revision.Schedule {
-		c := &p.Revision.Schedule[i]
+// claimAll claims the numbers of the given cutovers of a proposal.
+func (l *Ledger) claimAll(ctx context.Context, p Proposal, ids []cutover.ID) error {
+	for _, id := range ids {
+		c := p.Revision.Cutover(id)
 		taken, err := l.claim(ctx, p, c)
 		if err != nil {
 			return err

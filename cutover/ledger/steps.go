@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/delta"
 )
 
 // Proposal is a revision that is to follow another.
@@ -25,6 +26,10 @@ type Proposed struct {
 	Differs  time.Time         // cutover.Never when no answer changes
 	Deadline time.Time         // zero when it was decided already, before this repeat
 }
+
+// checkpointEvery is how often the journal gets a large revision in full, so that an audit can
+// start from a journal whose beginning was trimmed.
+const checkpointEvery = 64
 
 // Propose puts a revision before all members (rule 2), after its lists are there
 // and their numbers claimed. The revision's ID is the operation: a repeat gets
@@ -45,8 +50,17 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 	if p.Revision.Floats() {
 		now = cutover.NowPlusLead
 	}
+	var changes []byte
+	var dropped string
+	if delta.Worthwhile(p.Previous, p.Revision) && p.Revision.Number%checkpointEvery != 0 {
+		d := delta.Between(p.Previous, p.Revision)
+		if changes, err = d.Changes.Encode(); err != nil {
+			return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
+		}
+		dropped = joined(d.Dropped)
+	}
 	r := request{step: proposeStep, generation: p.Generation, args: []any{
-		string(p.Revision.ID), string(text), metaOf(p.Previous, p.Revision), p.Who, now, p.Note}}
+		string(p.Revision.ID), text, metaOf(p.Previous, p.Revision), p.Who, now, p.Note, string(changes), dropped}}
 	// A claim may be lost to another that has the same numbers and is proposed
 	// first; then claiming again names the overlap.
 	const tries = 3
@@ -59,7 +73,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 					return Proposed{}, fmt.Errorf("ledger: propose: %w", &ListError{cutover.ListID(refused.text["list"]), cutover.ID(refused.text["cutover"]),
 						"its numbers are claimed by another proposal again and again; see which one, and agree"})
 				}
-				if err := l.claimAll(ctx, p); err != nil {
+				if err := l.claimAll(ctx, p, linesOf[cutover.ID](refused.text["cutovers"])); err != nil {
 					return Proposed{}, err
 				}
 				continue

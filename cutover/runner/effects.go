@@ -108,7 +108,7 @@ func (d *driver) askStore(ctx context.Context, store timekeeper, effect cutover.
 
 // publish puts a pair in force.
 func (d *driver) publish(w cutover.Publish) error {
-	floors, err := cutover.CompileFloors(w.Floors, d.storage.list)
+	floors, err := d.floors.compile(w.Floors, d.storage.list)
 	if err != nil {
 		return err
 	}
@@ -119,11 +119,30 @@ func (d *driver) publish(w cutover.Publish) error {
 	was := d.Pair().Committed
 	d.book.Store(book)
 	d.serving.Store(w.Serving)
-	d.observer.learn(w.Pair.Committed)
+	if was != w.Pair.Committed {
+		d.observer.learn(w.Pair.Committed)
+	}
 	if now := w.Pair.Committed; w.Serving && now != nil && (was == nil || was.ID != now.ID) { // a joiner has only heard of others
 		d.log.Info("cutover: a revision is in force", "revision", now.Number, "id", now.ID, "cutovers", len(now.Schedule), "members", len(now.Members))
 	}
 	return nil
+}
+
+// floorCache holds the compiled floors, which change only when a cutover settles.
+type floorCache struct {
+	floors   []cutover.Floor
+	compiled *cutover.Floors
+}
+
+func (c *floorCache) compile(floors []cutover.Floor, lists cutover.Lists) (*cutover.Floors, error) {
+	if !slices.Equal(floors, c.floors) {
+		compiled, err := cutover.CompileFloors(floors, lists)
+		if err != nil {
+			return nil, err
+		}
+		c.floors, c.compiled = floors, compiled
+	}
+	return c.compiled, nil
 }
 
 // beginGeneration begins a new generation of the store. On a store that never had a chain,
@@ -258,7 +277,7 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 			return cutover.Disagrees{ID: id, Reason: "the list of cutover " + string(c.ID) + " cannot be written down: " + err.Error()}
 		}
 	}
-	floors, err := cutover.CompileFloors(d.edge.Floors, d.storage.list)
+	floors, err := d.floors.compile(d.edge.Floors, d.storage.list)
 	if err == nil {
 		err = cutover.Check(w.Base, w.Revision, d.opts.Records, floors, d.storage.list)
 	}

@@ -24,16 +24,18 @@ type driver struct {
 	*state
 	observer *observer
 
-	edge    cutover.Edge
-	idle    cutover.Edge // as it was when last nothing was on its way to the disk
-	inspect *cutover.Inspect
-	tail    tail
-	shed    *cutover.Revision // in force when lists were let go of
-	lonely  time.Time         // since when nobody has told of a chain
-	met     bool              // there is a chain, or was one, in this life of the process
-	asking  time.Time         // when this edge last asked to join
-	leave   atomic.Bool       // set by any goroutine
-	left    bool              // told to leave, in this life of the process
+	edge     cutover.Edge
+	idle     cutover.Edge // as it was when last nothing was on its way to the disk
+	inspect  *cutover.Inspect
+	tail     tail
+	shed     *cutover.Revision // in force when lists were let go of
+	lonely   time.Time         // since when nobody has told of a chain
+	met      bool              // there is a chain, or was one, in this life of the process
+	fullRead time.Time         // when the status was last read in full
+	floors   floorCache
+	asking   time.Time   // when this edge last asked to join
+	leave    atomic.Bool // set by any goroutine
+	left     bool        // told to leave, in this life of the process
 }
 
 // Leave takes this edge out of the fleet: it stops taking INVITEs, journals
@@ -62,6 +64,7 @@ func (d *driver) resume() error {
 		}
 		return d.begin()
 	}
+	d.storage.entries, d.storage.compacted.Entries = nil, len(e.Entries())
 	d.becomes(e)
 	return nil
 }
@@ -110,7 +113,7 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 	for ctx.Err() == nil {
 		began := time.Now()
 		asking, cancel := context.WithTimeout(ctx, answerWithin)
-		s, err := d.opts.Chain.Status(asking, d.asks()...)
+		s, err := d.readStatus(asking)
 		cancel()
 		d.noteAnswer(s, err, began)
 		if err == nil {
@@ -135,7 +138,30 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 		case <-time.After(wait):
 		}
 	}
+	// Leave a journal that earlier releases can read, so that the edge can be downgraded.
+	if d.storage.Journal != nil && d.storage.hasDeltas && d.edge.Idle() {
+		if err := d.storage.rewrite(d.edge); err != nil {
+			d.said.once(d.log, "journal", err)
+		}
+	}
 	return nil
+}
+
+// fullReadEvery is how often an idle edge reads the whole status, which detects damaged keys.
+const fullReadEvery = 5 * time.Second
+
+// readStatus returns the status of the chain. While the fleet is idle it only checks that the
+// previous status is still current. The protocol accepts an answer that arrives twice.
+func (d *driver) readStatus(ctx context.Context) (ledger.Status, error) {
+	last := d.view.Load()
+	idle := last.Err == nil && last.Recovered && last.Pending == nil && d.edge.Pair.Prepared == nil
+	if idle && time.Since(d.fullRead) < fullReadEvery {
+		if unchanged, err := d.opts.Chain.Unchanged(ctx, &last.Status); unchanged || err != nil {
+			return last.Status, err
+		}
+	}
+	d.fullRead = time.Now()
+	return d.opts.Chain.Status(ctx, d.asks()...)
 }
 
 // asks names the revisions whose outcome this edge needs: absence from a list is no outcome
@@ -200,7 +226,7 @@ func (d *driver) compact() {
 		d.storage.shed(&d.edge)
 		d.shed = now
 	}
-	if d.storage.Journal == nil || d.storage.Stats().Entries < rewriteAfter || !d.edge.Idle() {
+	if !d.storage.needsCompaction() || !d.edge.Idle() {
 		return
 	}
 	if err := d.storage.rewrite(d.edge); err != nil {

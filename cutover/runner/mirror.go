@@ -67,30 +67,38 @@ func openMirror(p *storage) (*mirror, error) {
 		_ = f.Close()
 		return nil, err
 	}
-	whole := int64(0)
-	r := bufio.NewReaderSize(io.NewSectionReader(f, 0, size), 1<<20)
-	for {
-		text, err := r.ReadBytes('\n')
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		var l Line
-		if err == nil {
-			err = json.Unmarshal(text, &l)
-		}
-		if err != nil {
-			_ = f.Close()
-			return nil, fmt.Errorf("%s: at byte %d: %w; move the file away, the store's journal is copied anew", m.path, whole, err)
-		}
-		whole += int64(len(text))
-		m.last = l.ID
+	text, whole, err := lastLine(f, size)
+	var l Line
+	if err == nil && whole > 0 {
+		err = json.Unmarshal(text, &l)
 	}
+	if err != nil {
+		_ = f.Close()
+		return nil, fmt.Errorf("%s: at byte %d: %w; move the file away, the store's journal is copied anew", m.path, whole-int64(len(text)), err)
+	}
+	m.last = l.ID
 	if err := f.Truncate(whole); err != nil {
 		_ = f.Close()
 		return nil, err
 	}
 	m.file, m.size = f, whole
 	return m, nil
+}
+
+// lastLine returns the last complete line of a file and the offset of its end, which is zero
+// if there is none. It reads only the end of the file.
+func lastLine(f io.ReaderAt, size int64) (line []byte, end int64, err error) {
+	for window := int64(64 << 10); ; window *= 4 {
+		start := max(0, size-window)
+		tail := make([]byte, size-start)
+		if _, err := io.ReadFull(io.NewSectionReader(f, start, size-start), tail); err != nil {
+			return nil, 0, err
+		}
+		n := bytes.LastIndexByte(tail, '\n') + 1
+		if from := bytes.LastIndexByte(tail[:max(0, n-1)], '\n') + 1; from > 0 || start == 0 {
+			return tail[from:n], start + int64(n), nil
+		}
+	}
 }
 
 // copyJournal follows the store's journal until ctx ends.
@@ -102,6 +110,10 @@ func copyJournal(ctx context.Context, s *state) error {
 	}
 	defer func() { _ = m.file.Close() }()
 	for ctx.Err() == nil {
+		if v := s.View(); v.Err == nil && v.Head.ID == m.last {
+			_ = sleep(ctx, mirrorEvery)
+			continue
+		}
 		n, err := m.more(ctx, s.opts.Chain)
 		switch {
 		case err == nil:

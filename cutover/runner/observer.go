@@ -21,7 +21,8 @@ type observer struct {
 	open    atomic.Int32 // steps without a first call here
 	mu      sync.Mutex
 	steps   map[step]*seen
-	waiting []notice // for the store, the oldest first
+	due     time.Time // no unreported step is earlier; zero to check them all
+	waiting []notice  // for the store, the oldest first
 }
 
 // step is one turn of one cutover.
@@ -36,7 +37,6 @@ func (s step) operation(what string) string {
 }
 
 type seen struct {
-	list   cutover.ListID
 	passed bool // told
 	first  bool // a call was answered
 	failed bool // one had failed before
@@ -72,7 +72,7 @@ func (o *observer) learn(rev *cutover.Revision) {
 				k := step{c.ID, t.At, t.Authority}
 				v := o.steps[k]
 				if v == nil {
-					v = &seen{list: c.List}
+					v = &seen{}
 				}
 				steps[k] = v
 				if !v.first {
@@ -81,7 +81,7 @@ func (o *observer) learn(rev *cutover.Revision) {
 			}
 		}
 	}
-	o.steps = steps
+	o.steps, o.due = steps, time.Time{}
 	o.open.Store(open)
 }
 
@@ -100,19 +100,20 @@ func (o *observer) first(what string, n routing.PublicNumber, to routing.Routing
 	if o.open.Load() == 0 {
 		return
 	}
-	now := o.opts.Clock.Now()
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	var latest *step
-	var of *seen
-	for k, v := range o.steps {
-		if l, ok := o.storage.list(v.list); !ok || !l.Contains(n) || !now.After(k.At) || k.Authority != to {
-			continue
-		}
-		if latest == nil || k.At.After(latest.At) {
-			latest, of = &k, v
+	now, book := o.opts.Clock.Now(), o.book.Load()
+	id, live := book.Cutover(n)
+	if !live {
+		return
+	}
+	var latest step
+	for _, t := range book.Pair.Committed.Cutover(id).Turns {
+		if now.After(t.At) && t.Authority == to {
+			latest = step{id, t.At, to}
 		}
 	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	of := o.steps[latest]
 	if of == nil || of.first || what == FirstFailed && of.failed {
 		return
 	}
@@ -124,7 +125,7 @@ func (o *observer) first(what string, n routing.PublicNumber, to routing.Routing
 	if why != "" {
 		detail["outcome"] = why
 	}
-	o.notice(what, *latest, detail)
+	o.notice(what, latest, detail)
 }
 
 func (o *observer) notice(what string, s step, detail any) {
@@ -139,10 +140,18 @@ func (o *observer) passed() {
 	now := o.opts.Clock.Now()
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	if !now.After(o.due) {
+		return
+	}
+	o.due = now.Latest.Add(time.Hour)
 	for k, v := range o.steps {
-		if !v.passed && now.After(k.At) {
+		switch {
+		case v.passed:
+		case now.After(k.At):
 			v.passed = true
 			o.notice(Flipped, k, map[string]any{"routing_authority": k.Authority, "at": k.At})
+		case k.At.Before(o.due):
+			o.due = k.At
 		}
 	}
 }
@@ -155,7 +164,7 @@ func (o *observer) report(ctx context.Context) error {
 		o.passed()
 		for {
 			o.mu.Lock()
-			all := slices.Clone(o.waiting)
+			all := slices.Clone(o.waiting[:min(1, len(o.waiting))])
 			o.mu.Unlock()
 			if len(all) == 0 || o.write(ctx, all[0]) != nil {
 				break

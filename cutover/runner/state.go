@@ -36,7 +36,7 @@ type state struct {
 	beat      chan struct{} // tell the fleet now
 }
 
-// View is what this edge last saw of the chain.
+// View is what this edge last saw of the chain. Status.Now can be several seconds older than Read.
 type View struct {
 	ledger.Status
 	Read time.Time // by this machine's clock; zero before the first answer
@@ -73,16 +73,7 @@ func (s *state) prepares(id cutover.RevisionID) bool {
 
 // In is the live cutover that a number is in, by what is committed here.
 func (s *state) In(n routing.PublicNumber) (cutover.ID, bool) {
-	rev := s.Pair().Committed
-	if rev == nil {
-		return "", false
-	}
-	for i := range rev.Schedule {
-		if l, ok := s.storage.list(rev.Schedule[i].List); ok && l.Contains(n) {
-			return rev.Schedule[i].ID, true
-		}
-	}
-	return "", false
+	return s.book.Load().Cutover(n)
 }
 
 // Serves says whether INVITEs may be taken (rule 12), and if not, why.

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,9 @@ type storage struct {
 	entries []cutover.Entry // as read at the opening
 	disk    *journal.Lists
 
+	compacted journal.Stats // size after the last compaction
+	hasDeltas bool          // the journal has entries that earlier releases cannot read
+
 	fsync pace // of making an entry durable
 
 	mu    sync.Mutex
@@ -33,8 +37,11 @@ type storage struct {
 	used  map[cutover.ListID]bool         // that the state speaks of; nil before it was looked at
 }
 
-// rewriteAfter is the number of entries beyond which the journal is shortened.
-const rewriteAfter = 2000
+// The journal is compacted when it has grown by this much since the last compaction.
+const (
+	compactAfterEntries = 512
+	compactAfterBytes   = 4 << 20
+)
 
 func openStorage(dir string, files records.Files, log *slog.Logger) (*storage, error) {
 	p := &storage{dir: dir, files: files, log: log, lists: map[cutover.ListID]cutover.List{}}
@@ -51,14 +58,15 @@ func (p *storage) open() error {
 	for {
 		p.entries = nil
 		var found journal.Found
+		var dec entryDecoder
 		var err error
 		p.Journal, found, err = journal.Open(p.dir, journal.Options{Files: p.files}, func(text []byte) error {
-			e, err := cutover.DecodeEntry(text)
+			e, err := dec.decode(text)
 			p.entries = append(p.entries, e)
 			return err
 		})
 		if err == nil {
-			p.path = found.Path
+			p.path, p.hasDeltas, p.compacted = found.Path, dec.sawDelta, journal.Stats{}
 			if found.Torn > 0 {
 				p.log.Warn("the cutover journal ended in an unfinished entry, which a crash left and nobody was told of; it is cut off",
 					"path", found.Path, "bytes", found.Torn)
@@ -104,7 +112,7 @@ func (p *storage) close() error {
 // when the disk could not say whether it took an entry, the journal is written
 // anew from them.
 func (p *storage) keep(e cutover.Entry, before cutover.Edge) error {
-	text, err := e.Encode()
+	text, err := encodeEntry(&e, before.Pair.Committed)
 	if err != nil {
 		return err
 	}
@@ -117,6 +125,7 @@ func (p *storage) keep(e cutover.Entry, before cutover.Edge) error {
 	if errors.As(err, &doubt) {
 		err = p.rewrite(before, text)
 	}
+	p.hasDeltas = p.hasDeltas || bytes.HasPrefix(text, []byte(deltaPrefix))
 	p.fsync.took(time.Since(began))
 	return err
 }
@@ -131,7 +140,21 @@ func (p *storage) rewrite(e cutover.Edge, more ...[]byte) error {
 		}
 		all = append(all, text)
 	}
-	return p.Rewrite(append(all, more...))
+	if err := p.Rewrite(append(all, more...)); err != nil {
+		return err
+	}
+	p.compacted, p.hasDeltas = p.Stats(), false
+	return nil
+}
+
+// needsCompaction reports whether the journal has grown enough to be rewritten. The limits are
+// relative because a compacted journal can itself have thousands of entries.
+func (p *storage) needsCompaction() bool {
+	if p.Journal == nil {
+		return false
+	}
+	s := p.Stats()
+	return s.Entries-p.compacted.Entries >= compactAfterEntries || s.Bytes-p.compacted.Bytes >= compactAfterBytes
 }
 
 // list finds a list in memory, or on disk.

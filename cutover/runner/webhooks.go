@@ -113,11 +113,15 @@ type delivery struct {
 	id      string
 	to      *webhook.Receiver
 	cursors *ledger.Documents
+	after   string // the cursor's position when it was last read
 }
 
 // turn takes the lease and delivers a page of entries; more says that there may
 // be another.
 func (d *delivery) turn(ctx context.Context) (more bool, err error) {
+	if v := d.View(); v.Err == nil && v.Head.ID == d.after {
+		return false, nil // nothing to deliver, so the lease may lapse
+	}
 	doc, there, err := d.cursors.Read(ctx, d.id)
 	if err != nil {
 		return false, err
@@ -128,6 +132,7 @@ func (d *delivery) turn(ctx context.Context) (more bool, err error) {
 			return false, fmt.Errorf("webhook cursor %s: %w", d.id, err)
 		}
 	}
+	d.after = c.After
 	now, me := d.opts.Clock.Now().Latest, string(d.Self())
 	if c.Owner != me && now.Before(c.Until) {
 		return false, nil // another edge delivers

@@ -310,6 +310,8 @@ func (k kinds) of(args []string) string {
 	switch {
 	case len(args) < 2:
 		return ""
+	case strings.EqualFold(args[0], "HGET"):
+		return "probe" // an idle edge checks whether the status has changed
 	case strings.EqualFold(args[0], "EVALSHA"):
 		return k[args[1]]
 	case strings.EqualFold(args[0], "EVAL"):

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"os"
 	"path/filepath"
 
 	"github.com/speakops/sipedge/sipedge/records"
@@ -54,13 +55,21 @@ func Create(files records.Files, name string, text []byte) (records.File, error)
 
 // Read returns what a file holds, nil when there is none.
 func Read(files records.Files, name string) ([]byte, error) {
+	if _, onDisk := files.(records.Disk); onDisk {
+		text, err := os.ReadFile(name)
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil, nil
+		}
+		return text, err
+	}
+	// Files.Open creates a missing file, so other file systems have to be listed first.
 	there, err := files.List(filepath.Dir(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	size, is := there[filepath.Base(name)]
 	if err != nil || !is {
-		return nil, err // opening would make it
+		return nil, err
 	}
 	f, err := files.Open(name)
 	if err != nil {

@@ -23,6 +23,8 @@ local extra = KEYS[#names + 1]
 -- Bounds of what is kept, each far above what anybody still asks for.
 local MOST_CHAIN, MOST_ABORTED, MOST_JOURNAL, MOST_EVENTS = 128, 65536, 1000000, 100000
 local MOST_OFF, MOST_REPORTS, MOST_BEATS, MOST_ANSWERS = 10000, 1024, 1024, 8192
+-- The journal is also limited to 256 MiB: it is trimmed one segment at a time.
+local SEGMENT_BYTES, MOST_SEGMENTS = 16 * 1024 * 1024, 16
 local LIST_LINGERS = 86400000 -- ms
 
 -- Numbers in Lua are doubles: exact up to 2^53, which microseconds reach in 2255.
@@ -129,6 +131,26 @@ end
 
 local function count(name) set('count_' .. name, whole(call('HLEN', K[name]))) end
 
+-- trim_journal accounts for a new entry and drops the oldest segment when there are too many.
+-- journal_segments lists the id of the last entry of each full segment.
+local function trim_journal(id, size)
+  local bytes = tonumber(state.journal_bytes or '0') + size
+  if bytes >= SEGMENT_BYTES then
+    local segments = get('journal_segments') .. id .. ' '
+    local _, full = string.gsub(segments, ' ', ' ')
+    if full >= MOST_SEGMENTS then
+      local oldest, rest = string.match(segments, '^(%S+) (.*)$')
+      set('journal_floor', oldest)
+      segments = rest
+    end
+    set('journal_segments', segments)
+    bytes = 0
+  end
+  set('journal_bytes', whole(bytes))
+  -- An approximate trim does a bounded amount of work, so it is repeated until it removes nothing.
+  if get('journal_floor') ~= '' and call('XTRIM', K.journal, 'MINID', '~', state.journal_floor) == 0 then set('journal_floor', '') end
+end
+
 -- journal appends one entry. Its id is the generation and a number within it,
 -- so that an entry that a failover lost is never followed by another of its name.
 local function journal(kind, fields)
@@ -141,11 +163,13 @@ local function journal(kind, fields)
   -- Lengths first: no two entries spell the same text.
   local lengths = {}
   for i = 1, #text do lengths[i] = #text[i] end
-  local hash = redis.sha1hex(table.concat(lengths, ',') .. '\n' .. table.concat(text))
+  local hashed = table.concat(lengths, ',') .. '\n' .. table.concat(text)
+  local hash = redis.sha1hex(hashed)
   call('XADD', K.journal, 'MAXLEN', '~', MOST_JOURNAL, id, 'previous', get('journal_head'), 'hash', hash, unpack(entry))
   set('journal_seq', whole(seq))
   set('journal_head', hash)
   set('journal_id', id)
+  trim_journal(id, #hashed + #hash)
 end
 
 local function save()
@@ -185,10 +209,23 @@ end
 -- evidence marks that what a recovery is decided from has changed.
 local function evidence() set('evidence', whole(tonumber(state.evidence or '0') + 1)) end
 
-local function meta_of(id)
+-- meta_of decodes the meta of a revision. Its cutovers, nearly all of the text, are left out
+-- unless with_cutovers is set.
+local function meta_of(id, with_cutovers)
   local text = id ~= '' and call('HGET', K.metas, id)
   if not text then return nil end
+  local first = not with_cutovers and string.find(text, '"cutovers":[[', 1, true)
+  if first then
+    local _, last = string.find(text, ']],', first, true)
+    text = string.sub(text, 1, first - 1) .. string.sub(text, last + 1)
+  end
   return cjson.decode(text)
+end
+
+local function hash_of(key)
+  local flat, fields = call('HGETALL', key), {}
+  for i = 1, #flat, 2 do fields[flat[i]] = flat[i + 1] end
+  return fields
 end
 
 local function lines(list) return table.concat(list, '\n') end
@@ -212,13 +249,6 @@ local function missing(meta)
     if not is_off(member) and call('HEXISTS', K.acks, member) == 0 then list[#list + 1] = member end
   end
   return list
-end
-
--- schedule makes the cutovers of a revision the content of live or coming.
-local function schedule(name, meta)
-  call('DEL', K[name])
-  for _, c in ipairs(meta.cutovers) do call('HSET', K[name], c[1], c[2]) end
-  count(name)
 end
 
 -- forget takes a body away that nobody will ask for again; the journal has it.
@@ -263,7 +293,7 @@ local function release(cutover)
 end
 
 local function commit(id, why)
-  local meta = meta_of(id)
+  local meta = meta_of(id, true)
   journal('committed', {'revision', id, 'number', meta.number, 'because', why, 'acks', lines(call('HKEYS', K.acks))})
   set('committed', id)
   set('committed_number', meta.number)
@@ -271,13 +301,17 @@ local function commit(id, why)
   set('adopted', '')
   call('RPUSH', K.chain, id)
   while call('LLEN', K.chain) > MOST_CHAIN do forget(call('LPOP', K.chain)) end
-  -- What left the schedule releases its numbers.
-  local kept = {}
-  for _, c in ipairs(meta.cutovers) do kept[c[1]] = true end
-  for _, c in ipairs(call('HKEYS', K.live)) do
-    if not kept[c] then release(c) end
+  -- Only differences are written to live. What left the schedule releases its numbers.
+  local dropped = hash_of(K.live)
+  for _, c in ipairs(meta.cutovers) do
+    if dropped[c[1]] ~= c[2] then call('HSET', K.live, c[1], c[2]) end
+    dropped[c[1]] = nil
   end
-  schedule('live', meta)
+  for cutover in pairs(dropped) do
+    call('HDEL', K.live, cutover)
+    release(cutover)
+  end
+  count('live')
   no_pending()
   return meta
 end

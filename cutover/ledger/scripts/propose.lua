@@ -2,12 +2,14 @@
 --
 -- ARGV  3 revision  4 body  5 meta  6 who  7 the text in body and meta that
 --       stands for now + lead ('' for none)  8 note for the journal
+--       9 the body without its unchanged cutovers, which the journal gets in place of
+--       the body ('' for none)  10 the cutovers that it drops, one per line
 --
 -- The id is the operation: a repeat gets what the first one came to.
 
 local refused = standing() or damage()
 if refused then return refused end
-local id, body, meta_text = ARGV[3], ARGV[4], ARGV[5]
+local id, body, meta_text, changes = ARGV[3], ARGV[4], ARGV[5], ARGV[9]
 
 if get('pending') == id then
   return answer('ok', 'repeated', '1', 'pending', id, 'differs', get('differs'), 'deadline', get('deadline'), 'body', call('HGET', K.bodies, id))
@@ -56,22 +58,32 @@ if ARGV[7] ~= '' then
     parts[#parts + 1] = string.sub(text, from)
     return table.concat(parts)
   end
-  body, meta_text = fill(body), fill(meta_text)
+  body, meta_text, changes = fill(body), fill(meta_text), fill(changes)
 elseif differs and differs < earliest then
   return answer('too_soon', 'differs', whole(differs), 'earliest', whole(earliest))
 end
 
 -- The numbers of every cutover must be claimed for it, all of them.
-for _, c in ipairs(meta.cutovers) do
-  local claim = call('HGET', K.claims, c[1])
-  local wanted = c[2] .. ' whole ' .. c[3] .. ' '
-  if not claim or string.sub(claim, 1, #wanted) ~= wanted then return answer('unclaimed', 'cutover', c[1], 'list', c[2]) end
+local unclaimed, first_list = {}
+if #meta.cutovers > 0 then
+  local ids = {}
+  for i, c in ipairs(meta.cutovers) do ids[i] = c[1] end
+  for i, claim in ipairs(call('HMGET', K.claims, unpack(ids))) do
+    local c = meta.cutovers[i]
+    local wanted = c[2] .. ' whole ' .. c[3] .. ' '
+    if not claim or string.sub(claim, 1, #wanted) ~= wanted then
+      unclaimed[#unclaimed + 1] = c[1]
+      first_list = first_list or c[2]
+    end
+  end
 end
+if #unclaimed > 0 then return answer('unclaimed', 'cutover', unclaimed[1], 'list', first_list, 'cutovers', lines(unclaimed)) end
 
 local deadline = now + tonumber(meta.timeout)
 if differs then deadline = math.min(deadline, differs - tonumber(meta.guard)) end
+local content = changes ~= '' and {'changes', changes, 'dropped', ARGV[10]} or {'body', body}
 journal('proposed', {'revision', id, 'number', meta.number, 'who', ARGV[6], 'differs', differs and whole(differs) or '',
-  'deadline', whole(deadline), 'note', ARGV[8], 'body', body})
+  'deadline', whole(deadline), 'note', ARGV[8], unpack(content)})
 call('HSET', K.bodies, id, body)
 call('HSET', K.metas, id, meta_text)
 set('pending', id)
@@ -80,6 +92,12 @@ set('differs', differs and whole(differs) or '')
 set('proposed_at', whole(now))
 set('deadline', whole(deadline))
 set('proposer', ARGV[6])
-schedule('coming', meta)
+-- Every reader of coming also reads live, so coming needs only what live lacks.
+local live = hash_of(K.live)
+call('DEL', K.coming)
+for _, c in ipairs(meta.cutovers) do
+  if live[c[1]] ~= c[2] then call('HSET', K.coming, c[1], c[2]) end
+end
+count('coming')
 save()
 return answer('ok', 'pending', id, 'differs', get('differs'), 'deadline', whole(deadline), 'body', body)

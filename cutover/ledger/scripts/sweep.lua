@@ -6,13 +6,12 @@
 
 local refused = standing() or damage()
 if refused then return refused end
-local function lives(cutover) return call('HEXISTS', K.live, cutover) == 1 or call('HEXISTS', K.coming, cutover) == 1 end
 local released = 0
 if ARGV[3] == '0' then
-  local claims = call('HGETALL', K.claims)
+  local claims, live, coming = call('HGETALL', K.claims), hash_of(K.live), hash_of(K.coming)
   for i = 1, #claims, 2 do
     local touched = tonumber(string.match(claims[i + 1], ' (%d+)$'))
-    if not lives(claims[i]) and now - touched >= tonumber(ARGV[5]) then
+    if not live[claims[i]] and not coming[claims[i]] and now - touched >= tonumber(ARGV[5]) then
       release(claims[i])
       released = released + 1
     end
@@ -24,7 +23,7 @@ local function is_held(owner)
     local c, prefix = string.match(owner, '^([^/]*)/(.*)$')
     held[owner] = false
     for _, name in ipairs({'live', 'coming', 'claims'}) do
-      if string.sub(call('HGET', K[name], c) or '', 1, 16) == prefix then held[owner] = true end
+      held[owner] = held[owner] or string.sub(call('HGET', K[name], c) or '', 1, 16) == prefix
     end
   end
   return held[owner]

@@ -1,0 +1,135 @@
+package ledger
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/delta"
+)
+
+// withLive commits one revision after r that adds cutovers until there are n.
+func withLive(t *testing.T, l *Ledger, r *cutover.Revision, n int) *cutover.Revision {
+	t.Helper()
+	all := next(r)
+	var lists []cutover.List
+	for i := len(r.Schedule); i < n; i++ {
+		lists = append(lists, numbers(t, i, 1))
+		all.Schedule = arm(all, cutover.ID(fmt.Sprint("c-", i)), lists[len(lists)-1], soon(time.Hour)).Schedule
+	}
+	return agreed(t, l, r, all, lists...)
+}
+
+// commandCount returns the number of commands that Redis has run, including those in scripts.
+func commandCount(t *testing.T, rdb *redis.Client) int {
+	t.Helper()
+	return must[int](t)(strconv.Atoi(rdb.InfoMap(ctx, "stats").Item("Stats", "total_commands_processed")))
+}
+
+func TestArmingCostDoesNotGrowWithTheSchedule(t *testing.T) {
+	t.Parallel()
+	rdb := client(t, startReal(t).addr)
+	l := open(t, rdb, Options{})
+	r := first(t, l, edgeA, edgeB)
+	armOne := func() (commands, journalBytes int) {
+		head, before := must[Status](t)(l.Status(ctx)).Head, commandCount(t, rdb)
+		r = withLive(t, l, r, len(r.Schedule)+1)
+		commands = commandCount(t, rdb) - before
+		for _, e := range must[[]Entry](t)(l.Entries(ctx, head.ID, 10)) {
+			journalBytes += len(fmt.Sprint(e.Fields))
+		}
+		return commands, journalBytes
+	}
+	r = withLive(t, l, r, 2)
+	smallCommands, smallBytes := armOne()
+	r = withLive(t, l, r, 200)
+	if commands, bytes := armOne(); commands > smallCommands || bytes > smallBytes {
+		t.Errorf("with 200 live cutovers: %d commands and %d journal bytes; with 2: %d and %d", commands, bytes, smallCommands, smallBytes)
+	}
+}
+
+// The journal alone is enough to rebuild each revision, including an instant that Redis fills in.
+func TestJournalRebuildsLargeRevisions(t *testing.T) {
+	everywhere(t, func(t *testing.T, l *Ledger, _ *redis.Client) {
+		r := withLive(t, l, first(t, l, edgeA), delta.MinSchedule+1)
+		for checkpoints := 0; checkpoints == 0; {
+			head, prev := must[Status](t)(l.Status(ctx)).Head, r
+			r = next(prev)
+			list := numbers(t, 99, 1)
+			switch r.Number {
+			case 3:
+				r = arm(prev, "c-now", list, time.Time{})
+				r.Schedule[0].Turns = nil
+			case 4:
+				r.Schedule = r.Schedule[1:]
+			}
+			r = agreed(t, l, prev, r, list)
+			e := must[[]Entry](t)(l.Entries(ctx, head.ID, 1))[0]
+			got := []byte(e.Get("body"))
+			if len(got) > 0 {
+				checkpoints++
+			} else {
+				d := delta.Delta{Changes: must[*cutover.Revision](t)(cutover.DecodeRevision([]byte(e.Get("changes")))), Dropped: linesOf[cutover.ID](e.Get("dropped"))}
+				got = must[[]byte](t)(must[*cutover.Revision](t)(d.Apply(prev)).Encode())
+			}
+			if want := must[[]byte](t)(r.Encode()); !slices.Equal(got, want) {
+				t.Fatalf("revision %d: the journal has\n%s\nwant\n%s", r.Number, got, want)
+			}
+		}
+		if r.Number != checkpointEvery {
+			t.Errorf("the first checkpoint is revision %d", r.Number)
+		}
+	})
+}
+
+func TestJournalIsBoundedInBytes(t *testing.T) {
+	t.Parallel()
+	rdb := client(t, startReal(t, "--stream-node-max-entries", "1").addr)
+	l := open(t, rdb, Options{})
+	first(t, l, edgeA)
+	var ids []string
+	for range 40 {
+		// Each entry is made to fill a segment, in place of writing 16 MiB.
+		must[int64](t)(rdb.HSet(ctx, l.keys.all[0], "journal_bytes", 16<<20-1000).Result())
+		ids = append(ids, must[string](t)(l.Note(ctx, "", Note{Kind: "note", Detail: strings.Repeat("x", 1000)})))
+	}
+	v := must[Verified](t)(l.Verify(ctx))
+	if v.Count != 16 || v.First.ID != ids[40-16] || len(v.Breaks) > 0 || v.Whole {
+		t.Errorf("want the newest 16 segments, from %s: %+v", ids[40-16], v)
+	}
+}
+
+func TestUnchanged(t *testing.T) {
+	t.Parallel()
+	server := startSmall(t)
+	l := open(t, client(t, server.Addr()), Options{})
+	r := first(t, l, edgeA, edgeB)
+	proposal := next(r)
+	for _, c := range []struct {
+		name   string
+		change func()
+	}{
+		{"a proposal", func() { must[Proposed](t)(l.Propose(ctx, Proposal{Previous: r, Revision: proposal})) }},
+		{"an acknowledgment", func() { must[Outcome](t)(l.Ack(ctx, cutover.Generation{}, edgeA, proposal.ID)) }},
+		{"an abort", func() { must[Replicas](t)(l.Abort(ctx, cutover.Generation{}, proposal.ID, "anna", ByOperator, "")) }},
+		{"an edge declared off", func() { must[Replicas](t)(l.DeclareOff(ctx, edgeB, "anna", "", time.Time{})) }},
+		{"a demotion", func() { server.replica.Store(true) }},
+		{"a restart", server.restarts},
+		{"a flush", server.FlushAll},
+	} {
+		server.replica.Store(false)
+		s := must[Status](t)(l.Status(ctx))
+		if !must[bool](t)(l.Unchanged(ctx, &s)) {
+			t.Errorf("changed before %s", c.name)
+		}
+		if c.change(); must[bool](t)(l.Unchanged(ctx, &s)) {
+			t.Errorf("unchanged after %s", c.name)
+		}
+	}
+}
