@@ -70,7 +70,7 @@ func (d *dialogRouter) handle(f transport.Flow, m *message.Message, top *topolog
 		case p.Foreign:
 			detail = sealed
 		}
-		d.shard.replies.reject(f, m, top.trunkOf(f, d.shard.edge.namesOf(f)), why, refusal{code: code, phrase: reason, detail: detail}, now)
+		d.shard.replies.reject(f, m, top.trunkInDialog(f, d.shard.edge.namesOf(f), p.trunk), why, refusal{code: code, phrase: reason, detail: detail}, now)
 		return
 	}
 	if m.Method == message.CANCEL { // handled before; nothing to cancel

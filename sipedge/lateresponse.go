@@ -65,7 +65,7 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 	up.Proto = top.listeners[up.Listener].proto
 	old, t := top.border.CalleeToken(m)
 	if t == nil {
-		trunk := top.trunkOf(up, nil)
+		trunk := top.trunkInDialog(up, lr.shard.edge.namesOf(up), nil)
 		body := lr.shard.media.hidden(trunk, f, m)
 		if a, from := lr.mediaOfLastRun(m, now); a != nil {
 			body = lr.shard.media.plain(a, from, m)

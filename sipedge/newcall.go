@@ -22,13 +22,14 @@ func (s *shard) handleNewInvite(f transport.Flow, m *message.Message, top *topol
 		s.replies.refuse(f, m, refusal{code: 403, phrase: "Forbidden", because: becauseGatewayInvite})
 		return
 	}
-	asked, emergency := t.routingCall(m)
-	if s.edge.shed(top, f, m) && !asked.PSAP && !emergency && s.edge.unready() == "" {
-		// This check comes first, because it must stay cheap under overload.
-		s.replies.refuseCall(f, m, t, &asked, profile.Overload, becauseOverload, key, id, now)
+	// Trunks may share a source, so nothing of t applies to the call before this.
+	if t = s.authenticate(f, m, top, t, now); t == nil {
 		return
 	}
-	if t = s.authenticate(f, m, top, t, now); t == nil {
+	asked, emergency := t.routingCall(m)
+	if s.edge.shed(top, f, m) && !asked.PSAP && !emergency && s.edge.unready() == "" {
+		// This check comes early, because it must stay cheap under overload.
+		s.replies.refuseCall(f, m, t, &asked, profile.Overload, becauseOverload, key, id, now)
 		return
 	}
 	if code, reason := s.checkRoutes(m, top); code != 0 {

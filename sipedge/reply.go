@@ -22,7 +22,7 @@ func (r *responder) reject(f transport.Flow, m *message.Message, t *trunk, why s
 		return
 	}
 	r.shard.edge.alerts.refusal(t, why, "", f)
-	no.because = routing.Because(why)
+	no.because, no.trunk = routing.Because(why), t
 	r.refuse(f, m, no)
 }
 

@@ -187,11 +187,13 @@ func isScheme(m *message.Message, scheme string) bool {
 
 // handleOptions answers a trunk's or gateway's OPTIONS: ready or draining.
 func (s *shard) handleOptions(f transport.Flow, m *message.Message, top *topology, now call.Instant) {
-	if t := top.trunkOf(f, s.edge.namesOf(f)); t != nil && s.authenticate(f, m, top, t, now) == nil {
-		return
+	t := top.trunkOf(f, s.edge.namesOf(f))
+	if t != nil {
+		if t = s.authenticate(f, m, top, t, now); t == nil {
+			return
+		}
 	}
 	if why := s.edge.unready(); why != "" {
-		t := top.trunkOf(f, s.edge.namesOf(f))
 		p := top.profileOf(t)
 		s.lines = profile.AppendRetryAfter(s.lines[:0], p.Final(profile.Draining))
 		s.replies.answer(f, m, 503, "Service Unavailable", s.lines)

@@ -2,6 +2,7 @@ package sipedge
 
 import (
 	"net/netip"
+	"slices"
 	"strings"
 	"time"
 
@@ -183,6 +184,19 @@ func (top *topology) trunksAt(f transport.Flow, names []string) (list []*trunk) 
 		}
 	}
 	return list
+}
+
+// trunkInDialog returns the trunk of a flow inside a dialog, where no password is checked. Among
+// trunks that share the source it prefers the dialog's, which may be nil, and then one with hide.
+func (top *topology) trunkInDialog(f transport.Flow, names []string, known *trunk) *trunk {
+	all := top.trunksAt(f, names)
+	if slices.Contains(all, known) {
+		return known
+	}
+	if i := slices.IndexFunc(all, func(t *trunk) bool { return t.Hide }); i >= 0 {
+		return all[i]
+	}
+	return top.trunkOf(f, names)
 }
 
 func (top *topology) bestClaim(f transport.Flow, names []string) (*trunk, int) {
