@@ -121,10 +121,10 @@ routes:                               # where an authority's calls go
           asymmetric_rtp: false       # as for trunks
           # cert, key: shown when the gateway asks; many want its usage to include client authentication
           tls: { ca: /etc/sipedge/legacy-ca.crt, server_name: legacy-b.example.net }
-    no_answer: 2s                     # an address that says nothing at all
+    no_answer: 2s                     # an address that does not respond at all: try the next one, if there is one
     progress: 4s                      # a gateway that says only 100
     ring_timeout: 90s                 # from the first 18x; then the call ends unanswered
-    failover_budget: 8s               # the last attempt begins before this
+    failover_budget: 8s               # the last attempt begins before this, and is retried until then (32s at most)
     failover_on: [ 408, 500, 502, 503, 504 ]
     # failover_after_progress: announcement   # default: never after an 18x was relayed
     # rescue: { cps: 5, burst: 10, on: [ 404, 410, 604 ] }   # default: none. When every gateway answers so while the number is

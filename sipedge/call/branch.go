@@ -11,6 +11,7 @@ type branch struct {
 	reliable  bool
 	ringing   bool    // an 18x came
 	abandoned bool    // another gateway is being tried, or the call is over
+	extended  bool    // it is the last address, and is retried beyond Rules.NoAnswer
 	repeat    timer   // timer A, then timer E of the CANCEL
 	giveUp    Instant // what the state waits for ends here: B, C, D, M or a gateway timer
 }
@@ -137,6 +138,9 @@ func (c *Call) cancelBranch(i int, now Instant, out []Effect) []Effect {
 	}
 	if b.state == calling {
 		b.cancel = cancelWanted // a provisional may still be on its way: the INVITE goes on
+		if b.extended {
+			b.giveUp = now // the caller does not wait for its 487 beyond Rules.NoAnswer
+		}
 		return out
 	}
 	return c.sendCancel(i, now, out)
@@ -163,7 +167,7 @@ func (c *Call) tickBranch(i int, now Instant, out []Effect) []Effect {
 		if b.repeat.ring(now, T2) {
 			out = append(out, Effect{Kind: RepeatCancel, Branch: i})
 		}
-	} else if b.repeat.ring(now, 0) {
+	} else if b.repeat.ring(now, b.longestInterval()) {
 		out = append(out, Effect{Kind: Repeat, Branch: i})
 	}
 	if now < b.giveUp {
@@ -188,6 +192,8 @@ func (c *Call) timeout(i int, now Instant, out []Effect) []Effect {
 	case b.cancel == cancelSent || b.cancel == cancelDone: // section 9.1: it counts as cancelled
 		b.state = gone
 		return c.failed(i, 0, now, out)
+	case b.state == calling && c.extend(b, now):
+		return out
 	case b.state == calling:
 		// Timer B, or a gateway that is too slow for us: it may wake up yet, and
 		// then its phone must not ring for nobody.

@@ -36,10 +36,10 @@ const (
 // Rules are what the route and the trunk's profile say about carrying a call.
 // A zero duration means that timer does not exist.
 type Rules struct {
-	NoAnswer time.Duration // nothing at all from an address: the next one
+	NoAnswer time.Duration // nothing at all from an address: the next one, if there is one
 	Progress time.Duration // only 100: the next gateway
 	Ring     time.Duration // from the first 18x: CANCEL, and never another gateway
-	Budget   time.Duration // the last attempt starts no later than this after the first
+	Budget   time.Duration // the last attempt starts no later than this after the first, and a silent one ends then
 	Setup    time.Duration // the final response leaves no later than this after the INVITE
 
 	FailoverOn        Codes // finals of a gateway that try the next one
