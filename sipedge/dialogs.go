@@ -27,6 +27,7 @@ type dialog struct {
 	places places
 	until  call.Instant // the longest it may last
 	session
+	live       liveness
 	tag        []byte // the callee's: a fork of the same INVITE has another
 	taken      bool   // over from the journal
 	toTestLine bool   // the other end was this edge itself, in its last run
@@ -80,6 +81,7 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 	d.cseq[byCaller] = m.CSeq
 	inv.places, inv.media = places{}, nil
 	d.session.insert = inv.trunk.SessionTimer
+	d.live = liveness{deadline: now + livenessTimeout, party: byCaller, packets: d.packets()} // until the ACK
 	ds.remember(d, now+call.Instant(inv.topology.maxDuration))
 	ds.refreshed(d, l.sent, m, now)
 	var err error
@@ -111,7 +113,7 @@ func (ds *dialogTable) remember(d *dialog, until call.Instant) {
 	d.hold(ds.shard.edge.layer)
 	ds.shard.edge.metrics.Dialogs.Add(1)
 	d.until, d.session.until = until, call.Never
-	ds.shard.txs.timers.set(d, until)
+	ds.arm(d)
 }
 
 // addEnds adds to the record of a dialog what a BYE of ours to either end takes, and the
@@ -162,7 +164,7 @@ func (ds *dialogTable) bye(p *dialogRequest, m *message.Message, now call.Instan
 		}
 		return
 	}
-	if ds.ended.lately(p.Token.Call, now) {
+	if ds.shard.edge.began(&p.Token) || ds.ended.lately(p.Token.Call, now) { // it has its CDR, or its INVITE will write one
 		return
 	}
 	r := ds.shard.edge.topology.Load().reportByToken(p, m)
@@ -186,6 +188,10 @@ func (d *dialog) owns(to token.Direction, m *message.Message) bool {
 
 // end gives back what the dialog held and writes its CDR.
 func (ds *dialogTable) end(d *dialog, side records.Side, now call.Instant) {
+	ds.endWithCause(d, side, causeNormal, now)
+}
+
+func (ds *dialogTable) endWithCause(d *dialog, side records.Side, cause int, now call.Instant) {
 	ds.shard.txs.drop(d)
 	ds.ended.note(d.id, now)
 	ds.shard.edge.keeper.Ended(d.id)
@@ -197,7 +203,7 @@ func (ds *dialogTable) end(d *dialog, side records.Side, now call.Instant) {
 	var r records.Dialog
 	if r.Decode(d.record) == nil {
 		over := reportOf(&r)
-		over.media, over.readopted, over.hungUpBy, over.cause, over.ended = media, d.taken, side, 16, ds.shard.edge.wall(now)
+		over.media, over.readopted, over.hungUpBy, over.cause, over.ended = media, d.taken, side, cause, ds.shard.edge.wall(now)
 		ds.shard.reporter.recordCDR(&over)
 	}
 }
@@ -228,6 +234,9 @@ func (top *topology) reportByToken(p *dialogRequest, m *message.Message) report 
 func (d *dialog) expire(now call.Instant) {
 	why := overDuration
 	switch {
+	case now < min(d.until, d.session.until):
+		d.shard.dialogs.checkLiveness(d, now)
+		return
 	case d.toTestLine:
 		why = overRestart
 	case now < d.until:
@@ -252,15 +261,14 @@ func (d *dialog) gone() {
 	d.places.leave(s.edge, d.trunk)
 }
 
-// noteCSeq remembers the highest CSeq of each side, for a BYE of ours.
-func (ds *dialogTable) noteCSeq(p *dialogRequest, m *message.Message) {
-	d := ds.up[p.Token.Call]
-	if d == nil || !d.owns(p.Token.Direction, m) {
+// noteRequest records a request in a dialog: its sender is alive, and a BYE of ours needs a higher CSeq.
+func (ds *dialogTable) noteRequest(p *dialogRequest, m *message.Message) {
+	d, side := p.dialog, sender(p.Token.Direction)
+	if d == nil {
 		return
 	}
-	side := byCaller
-	if p.Token.Direction == token.ToCaller {
-		side = byCallee
+	if m.Method != message.PRACK { // which may cross the 2xx
+		d.live.confirm(side)
 	}
 	d.cseq[side] = max(d.cseq[side], m.CSeq)
 }
@@ -272,6 +280,7 @@ func (ds *dialogTable) noteTarget(inv *invite, m *message.Message) {
 	if d == nil || !d.owns(inv.reinvite.token.Direction, m) {
 		return
 	}
+	ds.noteResult(d, inv.reinvite.token.Direction, message.INVITE, m.Status, ds.shard.edge.now())
 	ds.refreshed(d, inv.legs[0].sent, m, ds.shard.edge.now())
 	var r records.Dialog
 	if r.Decode(d.record) != nil {

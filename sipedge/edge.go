@@ -46,6 +46,7 @@ import (
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/gateway"
 	"github.com/speakops/sipedge/sipedge/media"
+	"github.com/speakops/sipedge/sipedge/message/token"
 	"github.com/speakops/sipedge/sipedge/observe"
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
 	"github.com/speakops/sipedge/sipedge/records"
@@ -119,6 +120,7 @@ type Edge struct {
 	certs     certificates
 	lines     *observe.Flood // of decisions
 	route     maphash.Seed
+	run       uint16 // random; it ends the ID of every call that this run begins
 
 	state       atomic.Int32 // starting, serving, draining
 	handingOver atomic.Bool  // another run of this edge takes the dialogs over
@@ -147,7 +149,7 @@ const decisionsPerSecond = 200
 
 // New makes an edge of its parts. It is not ready and has no sockets before Open.
 func New(p Parts) (*Edge, error) {
-	e := &Edge{parts: p, log: p.Log, epoch: p.epoch(), clock: p.Clock, keeper: p.Keeper, route: maphash.MakeSeed()}
+	e := &Edge{parts: p, log: p.Log, epoch: p.epoch(), clock: p.Clock, keeper: p.Keeper, route: maphash.MakeSeed(), run: uint16(rand.Uint32())}
 	e.status.edge, e.alerts.edge, e.strangers.edge = e, e, e
 	e.metrics, e.alerts.floods = p.Metrics, observe.NewFlood(p.Log, 1)
 	e.lines = observe.NewFlood(p.Log, decisionsPerSecond)
@@ -334,8 +336,14 @@ func (e *Edge) shardOf(callID []byte) *shard {
 
 func (e *Edge) newCallID() (id callID) {
 	binary.BigEndian.PutUint32(id[:], uint32(time.Now().Unix()))
-	binary.BigEndian.PutUint64(id[4:], rand.Uint64())
+	binary.BigEndian.PutUint64(id[4:], rand.Uint64()<<16|uint64(e.run))
 	return id
+}
+
+// began reports whether this run of this edge has given the call of a token its ID, and so writes its only CDR.
+func (e *Edge) began(t *token.Token) bool {
+	return t.Edge == e.topology.Load().edgeHash && binary.BigEndian.Uint16(t.Call[10:]) == e.run &&
+		int64(binary.BigEndian.Uint32(t.Call[:])) >= e.epoch.Unix()
 }
 
 // background runs f until the edge stops.

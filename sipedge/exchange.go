@@ -18,6 +18,7 @@ type exchange struct {
 	topology *topology
 	method   message.Method
 	toCaller bool
+	inDialog bool // it belongs to the remembered dialog of its call
 	cseq     uint32
 	branch   rewrite.Branch
 	client   uint64
@@ -63,7 +64,7 @@ func (d *dialogRouter) forwardInDialog(f transport.Flow, m *message.Message, top
 	x := d.shard.buffers.exchanges.get()
 	*x = exchange{topology: top, trunk: p.trunk, request: p.requestContext(), method: m.Method, toCaller: p.Token.Direction == token.ToCaller, cseq: m.CSeq}
 	d.shard.txs.adopt(x, key, id, returnFlow(f, &m.Via))
-	x.viaPort = m.Via.Port
+	x.viaPort, x.inDialog = m.Via.Port, p.dialog != nil
 	d.shard.current = x
 	x.forCall, x.fromTrunk = p.Token.Call, p.fromTrunk()
 	x.request.Raw = d.shard.buffers.hold(m.Raw)
@@ -115,6 +116,7 @@ func (x *exchange) apply(ef call.Effect, m *message.Message, now call.Instant) {
 		}
 		s.dialogs.refreshedBy(x, m, now)
 		x.relay(m, ef.Code)
+		x.noteResult(ef.Code, now)
 	case call.Respond:
 		if x.done != nil {
 			x.done(0)
@@ -129,10 +131,25 @@ func (x *exchange) apply(ef call.Effect, m *message.Message, now call.Instant) {
 		if x.done != nil {
 			x.done(0)
 		}
+		x.noteResult(408, now)
 	case call.Rest:
 		x.complete(now)
 	case call.Gone:
 		s.txs.drop(x)
+	}
+}
+
+func (x *exchange) direction() token.Direction {
+	if x.toCaller {
+		return token.ToCaller
+	}
+	return token.ToCallee
+}
+
+// noteResult passes a final status on to the dialog.
+func (x *exchange) noteResult(code int, now call.Instant) {
+	if x.inDialog && code >= 200 && x.method != message.BYE {
+		x.shard.dialogs.noteResult(x.shard.dialogs.up[x.forCall], x.direction(), x.method, code, now)
 	}
 }
 
@@ -149,10 +166,7 @@ func (x *exchange) respond(code int) {
 
 func (x *exchange) relay(m *message.Message, code int) {
 	s := x.shard
-	to := token.ToCallee
-	if x.toCaller {
-		to = token.ToCaller
-	}
+	to := x.direction()
 	if code == 503 {
 		s.media.refused(x.forCall, to, x.cseq)
 		// Section 16.7 step 6: the other end is out of service, this edge is not.

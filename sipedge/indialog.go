@@ -16,10 +16,11 @@ type dialogRouter struct{ shard *shard }
 // dialogRequest is an in-dialog request that may pass: how it is rewritten, and where it goes.
 type dialogRequest struct {
 	rewrite.InDialog
-	next  nextHop
-	trunk *trunk
-	media *anchor
-	loop  rewrite.Loop
+	next   nextHop
+	trunk  *trunk
+	media  *anchor
+	dialog *dialog // nil if it is not remembered here, or is another fork
+	loop   rewrite.Loop
 }
 
 // requestContext is what the response to the request depends on. The request as it came and as
@@ -55,6 +56,7 @@ func (d *dialogRouter) handle(f transport.Flow, m *message.Message, top *topolog
 	}
 	if m.Method == message.ACK {
 		if code == 0 {
+			d.shard.dialogs.noteRequest(&p, m)
 			d.shard.media.inside(f, m, top, &p)
 			d.forwardAck(f, m, top, &p)
 		}
@@ -84,7 +86,7 @@ func (d *dialogRouter) handle(f transport.Flow, m *message.Message, top *topolog
 		d.shard.replies.answer(f, m, 500, "Too Many Requests In Progress", nil)
 		return
 	}
-	d.shard.dialogs.noteCSeq(&p, m)
+	d.shard.dialogs.noteRequest(&p, m)
 	if code, reason := d.shard.media.inside(f, m, top, &p); code != 0 {
 		d.shard.replies.answer(f, m, code, reason, nil)
 		d.shard.txs.completed.remember(key, completedTx{id: id, code: uint16(code)}, now) // its ACK is for this edge alone
@@ -106,7 +108,7 @@ func (d *dialogRouter) admit(f transport.Flow, m *message.Message, top *topology
 	if uint32(d.shard.edge.wall(now).Unix()) > p.Token.Expires {
 		return p, 481, "Dialog Expired"
 	}
-	p.trunk = top.trunkByHash[p.Token.Trunk]
+	p.trunk, p.dialog = top.trunkByHash[p.Token.Trunk], d.shard.dialogs.owning(p.Token.Call, p.Token.Direction, m)
 	if !d.comesFromItsSide(f, top, &p) {
 		d.shard.edge.alerts.forged(f, m, "source")
 		return p, 403, "Forbidden"

@@ -83,6 +83,7 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 				answered = r.Answered
 			}
 			seal.Answered = uint32(answered.Unix())
+			lr.shard.dialogs.noteRepeatedAnswer(t.Call, m, now)
 		}
 		trunk := top.trunkByHash[t.Trunk]
 		body := lr.shard.media.hidden(trunk, f, m)
@@ -154,7 +155,8 @@ func (ds *dialogTable) otherCallee(id callID, m *message.Message) bool {
 // forward.
 func (lr *lateResponses) reapStray(f transport.Flow, m *message.Message, t *token.Token, top *topology, now call.Instant) bool {
 	trunk := top.trunkByHash[t.Trunk]
-	if trunk == nil || trunk.Profile.Late != profile.LateAckBye || !lr.shard.dialogs.otherCallee(t.Call, m) {
+	second := trunk != nil && trunk.Profile.Late == profile.LateAckBye && lr.shard.dialogs.otherCallee(t.Call, m)
+	if !second && !lr.answersFailedCall(t, m, now) {
 		return false
 	}
 	next := nextHop{addr: f.Peer, proto: f.Proto, listener: int(f.Listener)}
@@ -163,6 +165,13 @@ func (lr *lateResponses) reapStray(f transport.Flow, m *message.Message, t *toke
 	}
 	lr.endAnswer(m, f, 0, next, now)
 	return true
+}
+
+// answersFailedCall reports whether m is a 2xx for a call that this run has recorded as failed.
+// Forwarding it would set up a call without a slot or a CDR.
+func (lr *lateResponses) answersFailedCall(t *token.Token, m *message.Message, now call.Instant) bool {
+	ds := &lr.shard.dialogs
+	return m.Status/100 == 2 && lr.shard.edge.began(t) && ds.up[t.Call] == nil && !ds.ended.lately(t.Call, now)
 }
 
 // endAnswer sends the ACK of a 2xx, and the first time a BYE behind it.

@@ -99,6 +99,8 @@ func (inv *invite) relay(ef call.Effect, m *message.Message, now call.Instant) {
 	if first {
 		l.code, l.took = ef.Code, time.Duration(now-l.began)
 		s.dialogs.establish(inv, l, m, now)
+	} else if ef.Code >= 200 {
+		s.dialogs.noteRepeatedAnswer(inv.id, m, now)
 	}
 }
 
@@ -108,6 +110,8 @@ func (inv *invite) finish(ef call.Effect, now call.Instant) {
 	m := inv.request
 	if inv.reinvite.on {
 		reinvite{inv}.finish(m, ef)
+		to := inv.reinvite.token.Direction
+		s.dialogs.noteResult(s.dialogs.owning(inv.id, to, m), to, message.INVITE, int(statusOf(inv.last)), now)
 		return
 	}
 	if n := len(inv.legs); n > 0 && ef.Ending == call.GatewaysFailed {

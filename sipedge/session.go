@@ -35,7 +35,7 @@ func (ds *dialogTable) refreshed(d *dialog, sent []byte, m *message.Message, now
 	if every > 0 {
 		d.session.until = now + call.Instant(every+sessionGrace)
 	}
-	ds.shard.txs.timers.set(d, min(d.until, d.session.until))
+	ds.arm(d)
 }
 
 // refreshedBy is refreshed for the 2xx of an UPDATE.

@@ -210,8 +210,9 @@ func TestLastGatewayRingsTooLate(t *testing.T) {
 	Run(t, func(h *H) {
 		caller, s2 := h.Caller(), h.S2()
 		c, invite := h.Offer(caller, s2, speakops)
-		s2.Want("INVITE")
-		s2.Want("INVITE")
+		for range 6 { // until the failover budget is spent
+			s2.Want("INVITE")
+		}
 		c.AckFailure(caller.Want("500"))
 		s2.Reply(invite, 180) // nobody waits for it any more
 		s2.Reply(s2.Want("CANCEL"), 200)

@@ -41,6 +41,8 @@ var unseen = map[string]string{
 	"TestInviteIsSentAgainAfterAnswer":          "a tomb has no call",
 	"TestReinviteIsCancelledAndAnswered":        "a tomb has no call",
 	"TestRepeatedAckOfAFailedReinvite":          "a tomb has no call",
+	"TestUnacknowledgedCallIsHungUp/restarted":  "the memory of the last run is gone",
+	"TestTrunksAtOneSourceKeepTheirOwnRules":    "a question for a password is no refusal",
 	"TestPanicCostsOneCall":                     "the ACK of a call that panicked",
 	"TestCallerLimit":                           "the memory of the last run is gone",
 	"TestDigestTrunk":                           "a question for a password is no refusal",

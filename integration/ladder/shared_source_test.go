@@ -13,7 +13,6 @@ var sharedSource = append(password("secret"), "trunks:\n", `trunks:
 
 // Trust, dial plan and records are those of the trunk whose password the call has.
 func TestTrunksAtOneSourceKeepTheirOwnRules(t *testing.T) {
-	unseen[t.Name()] = "a challenge is no call"
 	Run(t, func(h *H) {
 		caller, s1, l1 := h.Caller(), h.S1(), h.L1()
 		dial := func(number string, lines ...string) (*Call, sip.Message) {
