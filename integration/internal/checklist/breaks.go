@@ -198,8 +198,8 @@ func prefixFold`,
 		`	d.bucket.pace.Store(sharedPace(l, d.share.Rate))
 	d.bucket.full.Store(0)`,
 		"ratelimit:TestLentBucketsKeepTheRate"},
-	{"rate limiting", "calls last for ever", "sipedge/dialogs.go",
-		`	ds.shard.txs.timers.set(d, until)
+	{"rate limiting", "calls last for ever", "sipedge/liveness.go",
+		`	ds.shard.txs.timers.set(d, due)
 `,
 		`	ds.shard.txs.timers.set(d, call.Never)
 `,
