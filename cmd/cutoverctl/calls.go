@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/url"
 	"strconv"
@@ -26,7 +27,9 @@ type callsCmd struct {
 	Since   moment `placeholder:"TIME" help:"Begun at this instant (RFC 3339) or later, or so long ago (10m or -10m)."`
 	Until   moment `placeholder:"TIME" help:"Begun before it."`
 	Limit   int    `default:"100" placeholder:"N" help:"At most so many, the latest (${default})."`
+	After   string `placeholder:"CURSOR" help:"Continue after the previous page."`
 	Follow  bool   `short:"f" help:"Go on with calls as they come, until interrupted."`
+	filterFlag
 }
 
 // Help implements kong.HelpProvider.
@@ -39,6 +42,9 @@ func (c *callsCmd) Run(ctx context.Context, d *desk) error {
 	query, err := c.query(time.Now())
 	if err != nil {
 		return badUsage{err}
+	}
+	if c.Follow && (len(c.Filter) > 0 || c.After != "") {
+		return badUsage{errors.New("--follow cannot be combined with --filter or --after")}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -60,6 +66,7 @@ func (c *callsCmd) Run(ctx context.Context, d *desk) error {
 		if list.More > 0 {
 			p.line("%d more fit; ask with a larger --limit, or more exactly", list.More)
 		}
+		p.nextPage(list.Paging)
 		if list.Kept.Cut > 0 {
 			p.line("%d ladders had no room and lost messages: telemetry.ladders.memory", list.Kept.Cut)
 		}
@@ -67,9 +74,9 @@ func (c *callsCmd) Run(ctx context.Context, d *desk) error {
 }
 
 func (c *callsCmd) query(now time.Time) (url.Values, error) {
-	q := url.Values{"limit": {strconv.Itoa(c.Limit)}}
+	q := url.Values{"limit": {strconv.Itoa(c.Limit)}, "filter": c.Filter}
 	for name, value := range map[string]string{
-		"number": c.Number, "trunk": c.Trunk, "gateway": c.Gateway, "route": c.Route, "routing_authority": c.Side, "code": c.Code, "because": c.Because, "outcome": c.Outcome, "state": c.State,
+		"number": c.Number, "trunk": c.Trunk, "gateway": c.Gateway, "route": c.Route, "routing_authority": c.Side, "code": c.Code, "because": c.Because, "outcome": c.Outcome, "state": c.State, "after": c.After,
 	} {
 		if value != "" {
 			q.Set(name, value)

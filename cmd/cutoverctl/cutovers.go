@@ -52,6 +52,7 @@ func (c *deleting) run(ctx context.Context, d *desk, what, id string, remove fun
 
 type cutoversShowCmd struct {
 	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"One of them, in full."`
+	listFlags
 }
 
 // Run implements the command.
@@ -67,16 +68,17 @@ func (c *cutoversShowCmd) Run(ctx context.Context, d *desk) error {
 		}
 		return d.show(one, func(p *paper) { drawCutover(p, &one) })
 	}
-	all, err := edge.Cutovers(ctx)
-	if err != nil {
+	var list admin.CutoverList
+	if err := c.get(ctx, d, "/v1/cutovers", &list); err != nil {
 		return err
 	}
-	return d.show(admin.CutoverList{Cutovers: all}, func(p *paper) {
+	return d.show(list, func(p *paper) {
 		var rows [][]any
-		for _, x := range all {
+		for _, x := range list.Cutovers {
 			rows = append(rows, []any{x.Cutover, x.Order, shadedPhase(x.Phase), x.Count, x.Holder, x.Mode, order.InZone(flipAt(&x), locationOf(x.Zone)), waiting(x.Pending)})
 		}
 		p.table([]string{"CUTOVER", "ORDER", "PHASE", "NUMBERS", "HOLDER", "MODE", "FLIP", "WAITS FOR"}, rows)
+		p.nextPage(list.Paging)
 	})
 }
 

@@ -11,13 +11,13 @@ import (
 
 // edgesCmd groups what concerns the fleet.
 type edgesCmd struct {
-	List       edgesListCmd  `cmd:"" default:"1" help:"Every edge of the fleet, by its last heartbeat."`
+	List       edgesListCmd  `cmd:"" default:"withargs" help:"Every edge of the fleet, by its last heartbeat."`
 	Each       edgesEachCmd  `cmd:"" help:"Ask every edge of the configuration by itself."`
 	DeclareOff declareOffCmd `cmd:"" help:"Declare that an edge is stopped for good."`
 	Replace    replaceCmd    `cmd:"" help:"Let an edge that has lost its data folder take its own place again."`
 }
 
-type edgesListCmd struct{}
+type edgesListCmd struct{ listFlags }
 
 // Run shows the fleet as one edge sees it.
 func (c *edgesListCmd) Run(ctx context.Context, d *desk) error {
@@ -25,12 +25,15 @@ func (c *edgesListCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	all, err := edge.Edges(ctx)
-	if err != nil {
+	var list admin.FleetList
+	if err := c.get(ctx, d, "/v1/edges", &list); err != nil {
 		return err
 	}
 	now := storeTime(ctx, edge)
-	return d.show(admin.FleetList{Edges: all}, func(p *paper) { drawFleet(p, all, now) })
+	return d.show(list, func(p *paper) {
+		drawFleet(p, list.Edges, now)
+		p.nextPage(list.Paging)
+	})
 }
 
 // storeTime is the clock that heartbeats go by; ours when it cannot be had.

@@ -7,21 +7,17 @@ import (
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-type gatewaysCmd struct{}
+type gatewaysCmd struct{ listFlags }
 
 // Run implements the command.
 func (c *gatewaysCmd) Run(ctx context.Context, d *desk) error {
-	edge, err := d.edge()
-	if err != nil {
+	var list admin.GatewayList
+	if err := c.get(ctx, d, "/v1/gateways", &list); err != nil {
 		return err
 	}
-	all, err := edge.Gateways(ctx)
-	if err != nil {
-		return err
-	}
-	return d.show(admin.GatewayList{Gateways: all}, func(p *paper) {
+	return d.show(list, func(p *paper) {
 		var rows [][]any
-		for _, g := range all {
+		for _, g := range list.Gateways {
 			since := ""
 			if g.Since != nil && !g.Since.IsZero() {
 				since = instant(*g.Since)
@@ -30,6 +26,7 @@ func (c *gatewaysCmd) Run(ctx context.Context, d *desk) error {
 			rows = append(rows, []any{g.Route, g.Gateway, life(g.State), g.Priority, g.Weight, since, strings.Join(g.Addresses, " "), why})
 		}
 		p.table([]string{"ROUTE", "GATEWAY", "STATE", "PRIO", "WEIGHT", "SINCE", "ADDRESSES", "BECAUSE"}, rows)
+		p.nextPage(list.Paging)
 	})
 }
 

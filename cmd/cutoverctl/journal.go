@@ -16,8 +16,9 @@ type journalCmd struct {
 
 type journalShowCmd struct {
 	Cutover string `placeholder:"CUTOVER" help:"Only what concerns this one."`
-	After   string `placeholder:"ID" help:"Begin behind this entry."`
+	After   string `placeholder:"ID" help:"Start after this entry; --after=-N shows the last N."`
 	Limit   int    `default:"1000" placeholder:"N" help:"At most so many entries; 0 is all (${default})."`
+	filterFlag
 }
 
 // Run asks page by page.
@@ -28,8 +29,9 @@ func (c *journalShowCmd) Run(ctx context.Context, d *desk) error {
 	}
 	out := admin.JournalPage{Entries: []admin.JournalEntry{}, Next: c.After}
 	for more := true; more; more = out.Next != "" && (c.Limit == 0 || len(out.Entries) < c.Limit) {
-		page, err := edge.Journal(ctx, out.Next, 500)
-		if err != nil {
+		var page admin.JournalPage
+		query := admin.ListQuery{Selection: admin.Selection{Filter: c.Filter, After: out.Next}, Limit: 500}
+		if err := edge.Get(ctx, "/v1/journal", query.Values(), &page); err != nil {
 			return err
 		}
 		for _, e := range page.Entries {

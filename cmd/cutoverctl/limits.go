@@ -10,6 +10,7 @@ import (
 
 type limitsCmd struct {
 	Offenders int `default:"5" placeholder:"N" help:"Show so many of the unknown sources that send most, and of those that tried to call last."`
+	listFlags
 }
 
 // closeToLimits is what limits prints.
@@ -24,8 +25,8 @@ func (c *limitsCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	all, err := edge.Limits(ctx)
-	if err != nil {
+	var all admin.LimitList
+	if err := c.get(ctx, d, "/v1/limits", &all); err != nil {
 		return err
 	}
 	offenders, err := edge.Offenders(ctx)
@@ -40,6 +41,7 @@ func (c *limitsCmd) Run(ctx context.Context, d *desk) error {
 			rows = append(rows, []any{l.Trunk, used(l.Up, l.ShareConcurrent), of(l.ShareConcurrent, l.Concurrent), rateOf(l), fmt.Sprint(l.OverConcurrent), fmt.Sprint(l.OverRate)})
 		}
 		p.table([]string{"TRUNK", "CALLS HERE", "SHARE", "CALLS/S HERE", "REFUSED: FULL", "TOO FAST"}, rows)
+		p.nextPage(all.Paging)
 		rows = [][]any{{"calls being set up", used(all.InFlight, all.MaxFlight)}, {"calls up", used(all.Dialogs, all.MaxDialogs)}, {"new calls shed", shed(all.Shed)}}
 		p.table([]string{"THE EDGE", ""}, rows)
 		rows = nil

@@ -9,29 +9,26 @@ import (
 
 // linksCmd groups what concerns links by which people look at a cutover without a token.
 type linksCmd struct {
-	List     linksListCmd     `cmd:"" default:"1" help:"Those in force."`
+	List     linksListCmd     `cmd:"" default:"withargs" help:"Those in force."`
 	Make     linksMakeCmd     `cmd:"" help:"Make one. It shows calls and countdown, no numbers, and nothing to press."`
 	Withdraw linksWithdrawCmd `cmd:"" help:"End one. Pages that are open by it close within seconds."`
 }
 
-type linksListCmd struct{}
+type linksListCmd struct{ listFlags }
 
 // Run implements the command.
 func (c *linksListCmd) Run(ctx context.Context, d *desk) error {
-	edge, err := d.edge()
-	if err != nil {
+	var list admin.ViewLinkList
+	if err := c.get(ctx, d, "/v1/links", &list); err != nil {
 		return err
 	}
-	all, err := edge.Links(ctx)
-	if err != nil {
-		return err
-	}
-	return d.show(admin.ViewLinkList{Links: all}, func(p *paper) {
+	return d.show(list, func(p *paper) {
 		var rows [][]any
-		for _, l := range all {
+		for _, l := range list.Links {
 			rows = append(rows, []any{l.ID, l.Cutover, l.By, instant(l.Until)})
 		}
 		p.table([]string{"LINK", "CUTOVER", "MADE BY", "UNTIL"}, rows)
+		p.nextPage(list.Paging)
 	})
 }
 

@@ -10,8 +10,10 @@ import (
 )
 
 type numbersLostCmd struct {
-	Limit int  `default:"1000" placeholder:"N" help:"At most so many (${default}); all are counted."`
-	Rows  bool `help:"JSON Lines with revisions, as sipedge numbers reapply reads them, for a fleet in which no edge may write."`
+	Limit int    `default:"1000" placeholder:"N" help:"At most so many (${default}); all are counted."`
+	Rows  bool   `help:"JSON Lines with revisions, as sipedge numbers reapply reads them, for a fleet in which no edge may write."`
+	After string `placeholder:"CURSOR" help:"Continue after the previous page."`
+	filterFlag
 }
 
 // Run lists what Redis has lost and the edge still has.
@@ -20,8 +22,9 @@ func (c *numbersLostCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	page, err := edge.LostNumbers(ctx, c.Limit)
-	if err != nil {
+	var page admin.LostPage
+	query := admin.ListQuery{Selection: admin.Selection{Filter: c.Filter, After: c.After}, Limit: c.Limit}
+	if err := edge.Get(ctx, "/v1/lost-numbers", query.Values(), &page); err != nil {
 		return err
 	}
 	if c.Rows {
@@ -38,6 +41,7 @@ func (c *numbersLostCmd) Run(ctx context.Context, d *desk) error {
 			rows[i] = []any{r.PublicNumber, what, r.PortingState, r.CustomerAssignment, time.UnixMicro(int64(r.Revision)).UTC().Format(time.RFC3339)}
 		}
 		p.table([]string{"NUMBER", "AUTHORITY", "STATE", "CUSTOMER", "WRITTEN"}, rows)
+		p.nextPage(page.Paging)
 		p.line("%s lost by Redis, served from memory; cutoverctl numbers reapply writes them again", count(page.Count, "record"))
 	})
 }

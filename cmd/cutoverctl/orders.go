@@ -16,7 +16,7 @@ import (
 
 // ordersCmd groups what is done to port orders.
 type ordersCmd struct {
-	List         ordersListCmd     `cmd:"" default:"1" help:"Every port order."`
+	List         ordersListCmd     `cmd:"" default:"withargs" help:"Every port order."`
 	Show         ordersShowCmd     `cmd:"" help:"One port order; --json shows the whole document."`
 	kong.Plugins                   // eventPlugins
 	Tell         ordersTellCmd     `cmd:"" help:"Tell an order an event in JSON, as the API takes it."`
@@ -42,19 +42,18 @@ func (c *ordersDeleteCmd) Run(ctx context.Context, d *desk) error {
 	return c.run(ctx, d, "order "+c.Order, c.Order, (*client.Client).DeleteOrder)
 }
 
-type ordersListCmd struct{}
+type ordersListCmd struct{ listFlags }
 
 // Run implements the command.
 func (c *ordersListCmd) Run(ctx context.Context, d *desk) error {
-	edge, err := d.edge()
-	if err != nil {
+	var list admin.OrderList
+	if err := c.get(ctx, d, "/v1/orders", &list); err != nil {
 		return err
 	}
-	all, err := edge.Orders(ctx)
-	if err != nil {
-		return err
-	}
-	return d.show(admin.OrderList{Orders: all}, func(p *paper) { drawOrders(p, all) })
+	return d.show(list, func(p *paper) {
+		drawOrders(p, list.Orders)
+		p.nextPage(list.Paging)
+	})
 }
 
 func drawOrders(p *paper, all []admin.Order) {

@@ -31,7 +31,7 @@ func (c *statusCmd) Run(ctx context.Context, d *desk) error {
 		return watch(ctx, d, c.Cutover)
 	}
 	if c.Cutover != "" {
-		return (&cutoversShowCmd{c.Cutover}).Run(ctx, d)
+		return (&cutoversShowCmd{Cutover: c.Cutover}).Run(ctx, d)
 	}
 	edge, err := d.edge()
 	if err != nil {

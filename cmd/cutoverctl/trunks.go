@@ -8,21 +8,17 @@ import (
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-type trunksCmd struct{}
+type trunksCmd struct{ listFlags }
 
 // Run implements the command.
 func (c *trunksCmd) Run(ctx context.Context, d *desk) error {
-	edge, err := d.edge()
-	if err != nil {
+	var list admin.TrunkList
+	if err := c.get(ctx, d, "/v1/trunks", &list); err != nil {
 		return err
 	}
-	all, err := edge.Trunks(ctx)
-	if err != nil {
-		return err
-	}
-	return d.show(admin.TrunkList{Trunks: all}, func(p *paper) {
+	return d.show(list, func(p *paper) {
 		var rows [][]any
-		for _, t := range all {
+		for _, t := range list.Trunks {
 			known := strings.Join(t.Sources, " ")
 			if t.TLSSubject != "" {
 				known = strings.TrimSpace(known + " tls:" + t.TLSSubject)
@@ -30,6 +26,7 @@ func (c *trunksCmd) Run(ctx context.Context, d *desk) error {
 			rows = append(rows, []any{t.Trunk, t.Profile, used(t.Up, t.Concurrent), rate(t), known})
 		}
 		p.table([]string{"TRUNK", "PROFILE", "CALLS", "CALLS/S", "KNOWN BY"}, rows)
+		p.nextPage(list.Paging)
 	})
 }
 

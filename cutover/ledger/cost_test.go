@@ -105,6 +105,18 @@ func TestJournalIsBoundedInBytes(t *testing.T) {
 	}
 }
 
+func TestEntriesFromTheEnd(t *testing.T) {
+	everywhere(t, func(t *testing.T, l *Ledger, _ *redis.Client) {
+		first(t, l, edgeA, edgeB)
+		all := must[[]Entry](t)(l.Entries(ctx, "", 100))
+		for after, want := range map[string]string{"-2": all[len(all)-2].ID, "-100": all[0].ID} {
+			if got := must[[]Entry](t)(l.Entries(ctx, after, 1)); len(got) != 1 || got[0].ID != want {
+				t.Errorf("after %s: got %v, want %s", after, got, want)
+			}
+		}
+	})
+}
+
 func TestUnchanged(t *testing.T) {
 	t.Parallel()
 	server := startSmall(t)

@@ -68,17 +68,23 @@ func (e *Entry) Sum() string {
 
 // Entries reads the journal from the entry after id on, "" for the oldest; at
 // most most entries. It works before recovery: a journal is evidence.
+//
+// An after of "-N" starts N entries before the end; N is limited to 10,000.
 func (l *Ledger) Entries(ctx context.Context, after string, most int) ([]Entry, error) {
 	all, _, err := l.entries(ctx, after, most)
 	return all, err
 }
 
+const maxTail = 10_000
+
 func (l *Ledger) entries(ctx context.Context, after string, most int) ([]Entry, Head, error) {
-	from := "-"
-	if after != "" {
+	from, tail := "-", ""
+	if n, err := strconv.Atoi(after); err == nil && n < 0 {
+		tail = strconv.Itoa(-max(n, -maxTail))
+	} else if after != "" {
 		from = "(" + after
 	}
-	a, _, err := l.run(ctx, request{step: readStep, args: []any{from, most}})
+	a, _, err := l.run(ctx, request{step: readStep, args: []any{from, most, tail}})
 	if err != nil {
 		return nil, Head{}, err
 	}

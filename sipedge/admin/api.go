@@ -73,6 +73,20 @@ func show[Out any](a *API, op Op, fn func() Out) {
 	handle(a, op, func(context.Context, *struct{}) (Out, error) { return fn(), nil })
 }
 
+// listOf registers a GET that returns the selected part of a list. items returns all of it, key
+// identifies an item, and respond builds the response from a page.
+func listOf[T, Out any](a *API, op Op, items func(context.Context) ([]T, error), key func(*T) string, respond func([]T, Paging) Out) {
+	op.Method, op.Errors = http.MethodGet, append(op.Errors, http.StatusUnprocessableEntity)
+	handle(a, op, func(ctx context.Context, q *ListQuery) (out Out, err error) {
+		all, err := items(ctx)
+		if err != nil {
+			return out, err
+		}
+		page, paging, err := selectPage(all, q, key)
+		return respond(page, paging), err
+	})
+}
+
 func (a *API) operation(op Op) huma.Operation {
 	r := rule{role: op.Role, reads: op.Reads || reads(op.Method), maxBody: op.MaxBody, within: op.Within}
 	codes := append([]int{http.StatusTooManyRequests, http.StatusInternalServerError}, op.Errors...)

@@ -3,6 +3,8 @@ package admin
 import (
 	"bytes"
 	"context"
+	"fmt"
+	"math"
 	"net/http"
 	"time"
 
@@ -26,6 +28,7 @@ type CallList struct {
 	Calls []ladder.Call `json:"calls" nullable:"false"`
 	More  int           `json:"more,omitempty" doc:"So many more fit."`
 	Kept  ladder.Stats  `json:"kept" doc:"What the memory of calls holds, and what it had no room for."`
+	Paging
 }
 
 // CallFilter chooses calls, in the query of a request.
@@ -61,11 +64,8 @@ type callIn struct {
 // operators: it holds names and addresses of people.
 func CallsOf(k CallKeeper) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-calls", Method: http.MethodGet, Path: "/v1/calls", Tag: "calls", Summary: "Calls of late, the latest first"},
-			func(_ context.Context, in *CallFilter) (CallList, error) {
-				calls, more := k.List(in.filter())
-				return CallList{some(calls), more, k.Stats()}, nil
-			})
+		handle(a, Op{ID: "list-calls", Method: http.MethodGet, Path: "/v1/calls", Tag: "calls", Errors: []int{422}, Summary: "Calls of late, the latest first"},
+			func(_ context.Context, in *callListIn) (CallList, error) { return listCalls(k, in) })
 		handle(a, Op{ID: "get-ladder", Method: http.MethodGet, Path: "/v1/calls/{call}/ladder", Tag: "calls", Errors: []int{404},
 			Summary: "What crossed the wire for a call, message by message, with the decisions between"},
 			func(_ context.Context, in *callIn) (ladder.Ladder, error) {
@@ -81,6 +81,25 @@ func CallsOf(k CallKeeper) Resource {
 		capture(a, k)
 		followCalls(a, k)
 	}
+}
+
+type callListIn struct {
+	CallFilter
+	Selection
+}
+
+func listCalls(k CallKeeper, in *callListIn) (l CallList, err error) {
+	f := in.filter()
+	f.Limit = math.MaxInt
+	all, _ := k.List(f)
+	newestFirst := func(c *ladder.Call) string { return fmt.Sprintf("%016x-%s", math.MaxInt64-c.Begun.UnixNano(), c.Call) }
+	rest, paging, err := selectPage(all, &ListQuery{Selection: in.Selection, Limit: math.MaxInt}, newestFirst)
+	l = CallList{Calls: rest, Kept: k.Stats()}
+	if len(rest) > in.Limit {
+		l.Calls, l.More = rest[:in.Limit], len(rest)-in.Limit
+		l.Paging = Paging{Next: newestFirst(&rest[in.Limit-1]), Total: paging.Total}
+	}
+	return l, err
 }
 
 func find(k CallKeeper, call string) (ladder.Ladder, error) {

@@ -177,6 +177,7 @@ type Finding struct {
 // CutoverList is every cutover that is known.
 type CutoverList struct {
 	Cutovers []Cutover `json:"cutovers" nullable:"false"`
+	Paging
 }
 
 // CutoverPath is the cutover that a path names.
@@ -195,13 +196,14 @@ type ProposalQuery struct {
 func CutoversOf(d CutoverReader) Resource {
 	tag, path := "cutovers", "/v1/cutovers/{cutover}"
 	return func(a *API) {
-		handle(a, Op{ID: "list-cutovers", Method: http.MethodGet, Path: "/v1/cutovers", Tag: tag, Summary: "Every cutover, live ones first"},
-			func(ctx context.Context, _ *struct{}) (CutoverList, error) {
-				all, err := d.Cutovers(ctx)
-				for i := range all {
-					all[i].inZone()
+		listOf(a, Op{ID: "list-cutovers", Path: "/v1/cutovers", Tag: tag, Summary: "Every cutover, live ones first"},
+			func(ctx context.Context) ([]Cutover, error) { return d.Cutovers(ctx) },
+			func(x *Cutover) string { return x.Cutover },
+			func(page []Cutover, p Paging) CutoverList {
+				for i := range page {
+					page[i].inZone()
 				}
-				return CutoverList{some(all)}, err
+				return CutoverList{page, p}
 			})
 		handle(a, Op{ID: "get-cutover", Method: http.MethodGet, Path: path, Tag: tag, Errors: []int{404}, Summary: "One cutover, and how far it is"},
 			func(ctx context.Context, in *CutoverPath) (Cutover, error) {

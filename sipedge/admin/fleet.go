@@ -65,6 +65,7 @@ type Chain struct {
 // FleetList is every edge that has shown itself.
 type FleetList struct {
 	Edges []FleetEdge `json:"edges" nullable:"false"`
+	Paging
 }
 
 // DeclaringOff is a person's word about an edge.
@@ -99,11 +100,10 @@ type EdgePath struct {
 // FleetOf shows the fleet.
 func FleetOf(f Fleet) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-edges", Method: http.MethodGet, Path: "/v1/edges", Tag: "fleet", Errors: []int{503}, Summary: "Every edge of the fleet, by its last heartbeat"},
-			func(ctx context.Context, _ *struct{}) (FleetList, error) {
-				all, err := f.Edges(ctx)
-				return FleetList{some(all)}, err
-			})
+		listOf(a, Op{ID: "list-edges", Path: "/v1/edges", Tag: "fleet", Errors: []int{503}, Summary: "Every edge of the fleet, by its last heartbeat"},
+			func(ctx context.Context) ([]FleetEdge, error) { return f.Edges(ctx) },
+			func(x *FleetEdge) string { return x.Edge },
+			func(page []FleetEdge, p Paging) FleetList { return FleetList{page, p} })
 		handle(a, Op{ID: "get-chain", Method: http.MethodGet, Path: "/v1/chain", Tag: "fleet", Errors: []int{503}, Summary: "Where the chain of revisions stands"},
 			func(ctx context.Context, _ *struct{}) (Chain, error) { return f.Chain(ctx) })
 		handle(a, Op{ID: "declare-off", Method: http.MethodPost, Path: "/v1/edges/{edge}/declare-off", Tag: "fleet", Errors: []int{404, 409, 422, 503},

@@ -1,6 +1,9 @@
 package admin
 
-import "time"
+import (
+	"context"
+	"time"
+)
 
 // GatewayLister gives every gateway of every route.
 type GatewayLister interface{ Gateways() []Gateway }
@@ -22,12 +25,15 @@ type Gateway struct {
 // GatewayList is every gateway; an object, so that it can grow a second field.
 type GatewayList struct {
 	Gateways []Gateway `json:"gateways" nullable:"false"`
+	Paging
 }
 
 // GatewaysOf shows gateways and their health.
 func GatewaysOf(l GatewayLister) Resource {
 	return func(a *API) {
-		show(a, Op{ID: "list-gateways", Path: "/v1/gateways", Tag: "gateways", Summary: "Every gateway and its health"},
-			func() GatewayList { return GatewayList{some(l.Gateways())} })
+		listOf(a, Op{ID: "list-gateways", Path: "/v1/gateways", Tag: "gateways", Summary: "Every gateway and its health"},
+			func(context.Context) ([]Gateway, error) { return l.Gateways(), nil },
+			func(x *Gateway) string { return x.Route + "/" + x.Gateway },
+			func(page []Gateway, p Paging) GatewayList { return GatewayList{page, p} })
 	}
 }

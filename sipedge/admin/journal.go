@@ -51,25 +51,16 @@ type JournalVerdict struct {
 }
 
 type journalIn struct {
-	After string `query:"after" maxLength:"64" doc:"Begin behind this entry."`
-	Limit int    `query:"limit" minimum:"1" maximum:"1000" default:"100"`
+	Filter []string `query:"filter,explode" maxItems:"16" doc:"As for other lists. A filtered page can be short or empty although next is set."`
+	After  string   `query:"after" maxLength:"64" doc:"Start after this entry. -N starts N entries before the end, for N up to 10,000."`
+	Limit  int      `query:"limit" minimum:"1" maximum:"1000" default:"100"`
 }
 
 // JournalOf shows the journal.
 func JournalOf(j Journal) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "list-journal", Method: http.MethodGet, Path: "/v1/journal", Tag: "journal", Errors: []int{422, 503}, Summary: "Every step of every cutover, who took it and when"},
-			func(ctx context.Context, in *journalIn) (JournalPage, error) {
-				all, err := j.Entries(ctx, in.After, in.Limit)
-				page := JournalPage{Entries: some(all)}
-				for i := range page.Entries {
-					page.Entries[i].Fields = some(page.Entries[i].Fields)
-				}
-				if len(all) == in.Limit {
-					page.Next = all[len(all)-1].ID
-				}
-				return page, err
-			})
+			func(ctx context.Context, in *journalIn) (JournalPage, error) { return journalPage(ctx, j, in) })
 		handle(a, Op{ID: "verify-journal", Method: http.MethodGet, Path: "/v1/journal/verify", Tag: "journal", Errors: []int{503}, Within: time.Minute,
 			Summary: "Check every hash of the journal"},
 			func(ctx context.Context, _ *struct{}) (JournalVerdict, error) {
@@ -78,4 +69,40 @@ func JournalOf(j Journal) Resource {
 				return v, err
 			})
 	}
+}
+
+// A filtered request reads the journal in batches, and at most maxJournalBatches of them.
+const (
+	journalBatch      = 1000
+	maxJournalBatches = 20
+)
+
+func journalPage(ctx context.Context, j Journal, in *journalIn) (JournalPage, error) {
+	page, batch := JournalPage{Entries: []JournalEntry{}, Next: in.After}, in.Limit
+	match, err := compileFilter[JournalEntry](&Selection{Filter: in.Filter})
+	if err != nil {
+		return page, err
+	}
+	if len(in.Filter) > 0 {
+		batch = journalBatch
+	}
+	for range maxJournalBatches {
+		entries, err := j.Entries(ctx, page.Next, batch)
+		if err != nil {
+			return page, err
+		}
+		for _, e := range entries {
+			if page.Next, e.Fields = e.ID, some(e.Fields); match(&e) {
+				page.Entries = append(page.Entries, e)
+			}
+			if len(page.Entries) == in.Limit {
+				return page, nil
+			}
+		}
+		if len(entries) < batch {
+			page.Next = ""
+			break
+		}
+	}
+	return page, nil
 }

@@ -1,6 +1,8 @@
 package admin
 
 import (
+	"context"
+	"net/http"
 	"slices"
 	"time"
 )
@@ -30,16 +32,17 @@ type LimitList struct {
 	Shed       float64 `json:"shed" doc:"Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1."`
 	Dialogs    int     `json:"dialogs"`
 	MaxDialogs int     `json:"max_dialogs"`
+	Paging
 }
 
 // LimitsOf shows limits, shares and load.
 func LimitsOf(l LimitLister) Resource {
 	return func(a *API) {
-		show(a, Op{ID: "list-limits", Path: "/v1/limits", Tag: "limits", Summary: "Every trunk's limits, the share in force here, and the load of the edge"},
-			func() LimitList {
-				all := l.Limits()
-				all.Limits = some(all.Limits)
-				return all
+		handle(a, Op{ID: "list-limits", Method: http.MethodGet, Errors: []int{422}, Path: "/v1/limits", Tag: "limits", Summary: "Every trunk's limits, the share in force here, and the load of the edge"},
+			func(_ context.Context, q *ListQuery) (all LimitList, err error) {
+				all = l.Limits()
+				all.Limits, all.Paging, err = selectPage(all.Limits, q, func(x *Limit) string { return x.Trunk })
+				return all, err
 			})
 	}
 }
@@ -61,6 +64,7 @@ type Offender struct {
 // OffenderList is the worst of them.
 type OffenderList struct {
 	Offenders []Offender `json:"offenders" nullable:"false"`
+	Paging
 }
 
 // WorstAndCallers picks from a list with the worst first: so many of the worst, and of
@@ -85,7 +89,9 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		show(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "The hundred unknown sources that have sent most, and the last that tried to call; all they got is silence"},
-			func() OffenderList { return OffenderList{some(l.WorstOffenders())} })
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "The hundred unknown sources that have sent most, and the last that tried to call; all they got is silence"},
+			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
+			func(x *Offender) string { return x.Source },
+			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })
 	}
 }

@@ -29,6 +29,7 @@ type ViewLink struct {
 // ViewLinkList is every link that is in force.
 type ViewLinkList struct {
 	Links []ViewLink `json:"links" nullable:"false"`
+	Paging
 }
 
 // MakingLink asks for a link.
@@ -48,11 +49,10 @@ type linkPath struct {
 // LinksBy makes and withdraws links by which people look at a cutover.
 func LinksBy(k LinkKeeper) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-links", Method: http.MethodGet, Path: "/v1/links", Tag: "links", Errors: []int{503}, Summary: "Links by which people look at one cutover without a token"},
-			func(ctx context.Context, _ *struct{}) (ViewLinkList, error) {
-				all, err := k.Links(ctx)
-				return ViewLinkList{some(all)}, err
-			})
+		listOf(a, Op{ID: "list-links", Path: "/v1/links", Tag: "links", Errors: []int{503}, Summary: "Links by which people look at one cutover without a token"},
+			func(ctx context.Context) ([]ViewLink, error) { return k.Links(ctx) },
+			func(x *ViewLink) string { return x.ID },
+			func(page []ViewLink, p Paging) ViewLinkList { return ViewLinkList{page, p} })
 		handle(a, Op{ID: "make-link", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/links", Tag: "links", Errors: []int{503}, Code: http.StatusCreated,
 			Summary: "Make a link by which people look at this cutover without a token, for at most 12 hours"},
 			func(ctx context.Context, in *changing[MakingLink]) (ViewLink, error) {

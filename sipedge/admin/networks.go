@@ -14,6 +14,7 @@ type NetworkReader interface {
 // CutoverNetworks is who brings calls to the numbers of a cutover, and by which way.
 type CutoverNetworks struct {
 	Networks []Network `json:"networks" nullable:"false" doc:"Those that still come by way of the old provider first."`
+	Paging
 }
 
 // Network is the calls of one originating network by one way.
@@ -37,22 +38,27 @@ type CallByTheWay struct {
 	Edge         string    `json:"edge"`
 }
 
+type networksIn struct {
+	CutoverPath
+	ListQuery
+}
+
 // NetworksOf shows by which networks calls come.
 func NetworksOf(r NetworkReader) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "get-cutover-networks", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/networks", Tag: "cutovers", Errors: []int{http.StatusServiceUnavailable},
+		handle(a, Op{ID: "get-cutover-networks", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/networks", Tag: "cutovers", Errors: []int{422, 503},
 			Summary: "By which networks calls to its numbers come, and who still comes by way of the old provider",
 			Text:    "Of all edges, from the arming on, for 90 days."},
-			func(ctx context.Context, in *CutoverPath) (CutoverNetworks, error) {
+			func(ctx context.Context, in *networksIn) (CutoverNetworks, error) {
 				n, err := r.CutoverNetworks(ctx, in.Cutover)
 				if err != nil {
 					return n, NewProblem(http.StatusServiceUnavailable, "store_away", "the store does not answer: %s", err)
 				}
-				n.Networks = some(n.Networks)
+				n.Networks, n.Paging, err = selectPage(n.Networks, &in.ListQuery, func(x *Network) string { return x.Way + "/" + x.Trunk + "/" + x.Network })
 				for i := range n.Networks {
 					n.Networks[i].Latest = some(n.Networks[i].Latest)
 				}
-				return n, nil
+				return n, err
 			})
 	}
 }

@@ -1,10 +1,9 @@
 package admin
 
 import (
-	"cmp"
 	"context"
+	"fmt"
 	"net/http"
-	"slices"
 
 	"github.com/speakops/sipedge/routing/feed"
 )
@@ -33,7 +32,8 @@ type LostRecord struct {
 // LostPage is some of what the store has lost.
 type LostPage struct {
 	Count   int          `json:"count" doc:"How many there are."`
-	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"In order of numbers; any of them when there are more."`
+	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"In order of numbers. If more than 100,000 are lost, an arbitrary subset."`
+	Paging
 }
 
 // Reapplied counts what became of lost records.
@@ -47,15 +47,16 @@ type Reapplied struct {
 }
 
 type lostIn struct {
+	Selection
 	Limit int `query:"limit" minimum:"1" maximum:"10000" default:"1000"`
 }
 
 // LostIn shows what the store has lost and, with a writer, writes it again.
 func LostIn(edge LostNumbers, writer Reapplier) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-lost-numbers", Method: http.MethodGet, Path: "/v1/lost-numbers", Tag: "numbers",
+		handle(a, Op{ID: "list-lost-numbers", Method: http.MethodGet, Path: "/v1/lost-numbers", Tag: "numbers", Errors: []int{422},
 			Summary: "Records that Redis has lost and this edge still has, and goes on serving"},
-			func(_ context.Context, in *lostIn) (LostPage, error) { return lostPage(edge, in.Limit), nil })
+			func(_ context.Context, in *lostIn) (LostPage, error) { return lostPage(edge, in) })
 		handle(a, Op{ID: "reapply-lost-numbers", Method: http.MethodPost, Path: "/v1/lost-numbers/reapply", Tag: "numbers", Errors: []int{503},
 			Summary: "Write again what Redis has lost; what it holds that is newer stays",
 			Text:    "Only an edge with redis.writer writes numbers. Doing it again, or on several edges, does no harm."},
@@ -63,14 +64,27 @@ func LostIn(edge LostNumbers, writer Reapplier) Resource {
 	}
 }
 
-func lostPage(edge LostNumbers, limit int) LostPage {
-	some := edge.LostRecords(limit)
-	slices.SortFunc(some, func(a, b feed.Lost) int { return cmp.Compare(a.Number.PublicNumber, b.Number.PublicNumber) })
-	page := LostPage{Count: max(edge.Stats().Lost, len(some)), Numbers: []LostRecord{}}
-	for i := range some {
-		page.Numbers = append(page.Numbers, LostRecord{recordOf(&some[i].Number), some[i].Deleted})
+// maxLostListed is the number of lost records up to which they can be filtered and paged.
+const maxLostListed = 100_000
+
+func lostPage(edge LostNumbers, in *lostIn) (page LostPage, err error) {
+	count, fetch := edge.Stats().Lost, maxLostListed
+	if count > maxLostListed {
+		if fetch = in.Limit; in.After != "" || len(in.Filter) > 0 {
+			return page, NewProblem(http.StatusUnprocessableEntity, "invalid", "%d lost records are too many to filter or page; reapply them", count)
+		}
 	}
-	return page
+	lost := edge.LostRecords(fetch)
+	all := make([]LostRecord, len(lost))
+	for i := range lost {
+		all[i] = LostRecord{recordOf(&lost[i].Number), lost[i].Deleted}
+	}
+	page.Count = max(count, len(lost))
+	page.Numbers, page.Paging, err = selectPage(all, &ListQuery{in.Selection, in.Limit}, func(r *LostRecord) string { return fmt.Sprintf("%015s", r.PublicNumber[1:]) })
+	if page.Next == "" {
+		page.Paging = Paging{} // count already has the total
+	}
+	return page, err
 }
 
 func reapply(ctx context.Context, edge LostNumbers, writer Reapplier) (Reapplied, error) {

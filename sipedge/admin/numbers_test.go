@@ -225,7 +225,7 @@ func TestLostNumbers(t *testing.T) {
 	}
 	s := open(l)
 	var page LostPage
-	w := s.ask(ask{path: "/v1/lost-numbers?limit=2", token: vToken})
+	w := s.ask(ask{path: "/v1/lost-numbers?limit=2&filter=public_number~555999&after=000012025559997", token: vToken})
 	if err := json.Unmarshal(w.Body.Bytes(), &page); err != nil || page.Count != reapplyAtOnce+3 || len(page.Numbers) != 2 ||
 		page.Numbers[0].PublicNumber != "+12025559998" || !page.Numbers[0].Deleted || page.Numbers[1].Deleted || page.Numbers[1].Revision != 7 {
 		t.Fatalf("%v %s", err, w.Body)

@@ -261,6 +261,13 @@ components:
           description: So many more fit.
           format: int64
           type: integer
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - calls
         - kept
@@ -664,6 +671,13 @@ components:
           items:
             $ref: "#/components/schemas/Cutover"
           type: array
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - cutovers
       type: object
@@ -675,6 +689,13 @@ components:
           items:
             $ref: "#/components/schemas/Network"
           type: array
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - networks
       type: object
@@ -1373,6 +1394,13 @@ components:
           items:
             $ref: "#/components/schemas/FleetEdge"
           type: array
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - edges
       type: object
@@ -1433,6 +1461,13 @@ components:
           items:
             $ref: "#/components/schemas/Gateway"
           type: array
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - gateways
       type: object
@@ -1686,10 +1721,17 @@ components:
           description: So many are let in at once.
           format: int64
           type: integer
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
         shed:
           description: Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1.
           format: double
           type: number
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - limits
         - in_flight
@@ -1777,11 +1819,18 @@ components:
           description: How many there are.
           format: int64
           type: integer
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
         numbers:
-          description: In order of numbers; any of them when there are more.
+          description: In order of numbers. If more than 100,000 are lost, an arbitrary subset.
           items:
             $ref: "#/components/schemas/LostRecord"
           type: array
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - count
         - numbers
@@ -2179,10 +2228,17 @@ components:
     OffenderList:
       additionalProperties: false
       properties:
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
         offenders:
           items:
             $ref: "#/components/schemas/Offender"
           type: array
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - offenders
       type: object
@@ -2348,10 +2404,17 @@ components:
     OrderList:
       additionalProperties: false
       properties:
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
         orders:
           items:
             $ref: "#/components/schemas/Order"
           type: array
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - orders
       type: object
@@ -3535,6 +3598,13 @@ components:
     TrunkList:
       additionalProperties: false
       properties:
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
         trunks:
           items:
             $ref: "#/components/schemas/Trunk"
@@ -3573,6 +3643,13 @@ components:
           items:
             $ref: "#/components/schemas/ViewLink"
           type: array
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - links
       type: object
@@ -3967,6 +4044,26 @@ paths:
             maximum: 10000
             minimum: 1
             type: integer
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
       responses:
         "200":
           content:
@@ -4488,6 +4585,36 @@ paths:
   /v1/cutovers:
     get:
       operationId: list-cutovers
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -4507,6 +4634,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -5514,6 +5647,35 @@ paths:
             maxLength: 128
             minLength: 1
             type: string
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -6063,6 +6225,36 @@ paths:
   /v1/edges:
     get:
       operationId: list-edges
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -6082,6 +6274,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -6421,6 +6619,36 @@ paths:
   /v1/gateways:
     get:
       operationId: list-gateways
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -6440,6 +6668,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -6462,12 +6696,24 @@ paths:
     get:
       operationId: list-journal
       parameters:
-        - description: Begin behind this entry.
+        - description: As for other lists. A filtered page can be short or empty although next is set.
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: As for other lists. A filtered page can be short or empty although next is set.
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: Start after this entry. -N starts N entries before the end, for N up to 10,000.
           explode: false
           in: query
           name: after
           schema:
-            description: Begin behind this entry.
+            description: Start after this entry. -N starts N entries before the end, for N up to 10,000.
             maxLength: 64
             type: string
         - explode: false
@@ -6577,6 +6823,36 @@ paths:
   /v1/limits:
     get:
       operationId: list-limits
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -6596,6 +6872,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -6617,6 +6899,36 @@ paths:
   /v1/links:
     get:
       operationId: list-links
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -6636,6 +6948,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -6840,6 +7158,26 @@ paths:
     get:
       operationId: list-lost-numbers
       parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
         - explode: false
           in: query
           name: limit
@@ -7479,6 +7817,36 @@ paths:
   /v1/offenders:
     get:
       operationId: list-offenders
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -7498,6 +7866,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -7519,6 +7893,36 @@ paths:
   /v1/orders:
     get:
       operationId: list-orders
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -7538,6 +7942,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:
@@ -8767,6 +9177,36 @@ paths:
   /v1/trunks:
     get:
       operationId: list-trunks
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       responses:
         "200":
           content:
@@ -8786,6 +9226,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
         "429":
           content:
             application/problem+json:

@@ -60,6 +60,7 @@ type OrderException struct {
 // OrderList is every order that is known.
 type OrderList struct {
 	Orders []Order `json:"orders" nullable:"false"`
+	Paging
 }
 
 // PlanFile is what a file of `cutoverctl plan` says.
@@ -104,11 +105,10 @@ const maxPlan = 5 << 20
 // OrdersBy keeps port orders.
 func OrdersBy(d OrderDesk) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-orders", Method: http.MethodGet, Path: "/v1/orders", Tag: "orders", Summary: "Every port order"},
-			func(ctx context.Context, _ *struct{}) (OrderList, error) {
-				all, err := d.Orders(ctx)
-				return OrderList{some(all)}, err
-			})
+		listOf(a, Op{ID: "list-orders", Path: "/v1/orders", Tag: "orders", Summary: "Every port order"},
+			func(ctx context.Context) ([]Order, error) { return d.Orders(ctx) },
+			func(x *Order) string { return x.Order },
+			func(page []Order, p Paging) OrderList { return OrderList{page, p} })
 		handle(a, Op{ID: "get-order", Method: http.MethodGet, Path: "/v1/orders/{order}", Tag: "orders", Errors: []int{404}, Summary: "One port order, whole"},
 			func(ctx context.Context, in *OrderPath) (Order, error) { return d.Order(ctx, in.Order) })
 		handle(a, Op{ID: "plan", Method: http.MethodPost, Path: "/v1/plans", Tag: "orders", Errors: []int{409, 422, 503}, MaxBody: maxPlan,

@@ -1,5 +1,7 @@
 package admin
 
+import "context"
+
 // TrunkLister gives every trunk.
 type TrunkLister interface{ Trunks() []Trunk }
 
@@ -18,12 +20,15 @@ type Trunk struct {
 // TrunkList is every trunk.
 type TrunkList struct {
 	Trunks []Trunk `json:"trunks" nullable:"false"`
+	Paging
 }
 
 // TrunksOf shows trunks and their limits.
 func TrunksOf(l TrunkLister) Resource {
 	return func(a *API) {
-		show(a, Op{ID: "list-trunks", Path: "/v1/trunks", Tag: "trunks", Summary: "Every trunk and how much of its limits is used"},
-			func() TrunkList { return TrunkList{some(l.Trunks())} })
+		listOf(a, Op{ID: "list-trunks", Path: "/v1/trunks", Tag: "trunks", Summary: "Every trunk and how much of its limits is used"},
+			func(context.Context) ([]Trunk, error) { return l.Trunks(), nil },
+			func(x *Trunk) string { return x.Trunk },
+			func(page []Trunk, p Paging) TrunkList { return TrunkList{page, p} })
 	}
 }

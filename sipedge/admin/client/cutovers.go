@@ -24,6 +24,11 @@ func (c *Client) Orders(ctx context.Context) ([]admin.Order, error) {
 	return l.Orders, err
 }
 
+// ListOrders returns the port orders that q selects.
+func (c *Client) ListOrders(ctx context.Context, q admin.ListQuery) (l admin.OrderList, err error) {
+	return l, c.Get(ctx, "/v1/orders", q.Values(), &l)
+}
+
 // Order is one port order, whole.
 func (c *Client) Order(ctx context.Context, id string) (o admin.Order, err error) {
 	return o, c.Get(ctx, "/v1/orders/"+url.PathEscape(id), nil, &o)
@@ -59,6 +64,11 @@ func (c *Client) Cutovers(ctx context.Context) ([]admin.Cutover, error) {
 	var l admin.CutoverList
 	err := c.Get(ctx, "/v1/cutovers", nil, &l)
 	return l.Cutovers, err
+}
+
+// ListCutovers returns the cutovers that q selects.
+func (c *Client) ListCutovers(ctx context.Context, q admin.ListQuery) (l admin.CutoverList, err error) {
+	return l, c.Get(ctx, "/v1/cutovers", q.Values(), &l)
 }
 
 // Cutover is one of them.

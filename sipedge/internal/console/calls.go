@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -34,7 +35,7 @@ type edgeCall struct {
 const maxCalls = 200
 
 // filters are the fields of the form, as the admin API has them.
-var filters = []string{"number", "routing_authority", "trunk", "gateway", "code", "because", "failed"}
+var filters = []string{"number", "routing_authority", "trunk", "gateway", "code", "because", "failed", "until"}
 
 func (c *Console) readCalls(ctx context.Context, query string, _ *callList) *callList {
 	asked, _ := url.ParseQuery(query) // it was made by Encode
@@ -81,6 +82,7 @@ type callsPage struct {
 	Asked  map[string]string
 	Rows   []callRow
 	Silent []string
+	Older  string // URL of the next page
 	now    time.Time
 }
 
@@ -98,6 +100,11 @@ func tellCalls(l *callList, asked url.Values) *callsPage {
 	}
 	for i := range l.Calls {
 		p.Rows = append(p.Rows, callRowOf(&l.Calls[i], l.Read))
+	}
+	if len(l.Calls) == maxCalls {
+		older := maps.Clone(asked)
+		older.Set("until", l.Calls[maxCalls-1].Begun.UTC().Format(time.RFC3339Nano))
+		p.Older = Prefix + "calls?" + older.Encode()
 	}
 	return p
 }

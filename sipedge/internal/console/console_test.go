@@ -38,6 +38,9 @@ type desk struct {
 	hinders []string // what stands in the way of every proposal
 	carrier admin.CarrierDesk
 
+	moreOrders   []admin.Order
+	moreCutovers []admin.Cutover
+
 	mu    sync.Mutex
 	links []admin.ViewLink
 }
@@ -65,9 +68,11 @@ func (d *desk) WithdrawLink(context.Context, string) error {
 
 func (d *desk) Health() admin.Report { return admin.Report{} }
 func (d *desk) Cutovers(context.Context) ([]admin.Cutover, error) {
-	return []admin.Cutover{d.cutover}, nil
+	return append([]admin.Cutover{d.cutover}, d.moreCutovers...), nil
 }
-func (d *desk) Orders(context.Context) ([]admin.Order, error)                      { return []admin.Order{d.order}, nil }
+func (d *desk) Orders(context.Context) ([]admin.Order, error) {
+	return append([]admin.Order{d.order}, d.moreOrders...), nil
+}
 func (d *desk) Order(context.Context, string) (admin.Order, error)                 { return d.order, nil }
 func (d *desk) Edges(context.Context) ([]admin.FleetEdge, error)                   { return d.edges, nil }
 func (d *desk) Chain(context.Context) (admin.Chain, error)                         { return admin.Chain{Now: time.Now()}, nil }

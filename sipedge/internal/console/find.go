@@ -1,10 +1,8 @@
 package console
 
 import (
-	"cmp"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -36,13 +34,13 @@ func (c *Console) find(v *visit) error {
 		return v.ctx().Err()
 	}
 	p := &findPage{Text: text}
-	same := func(s string) bool { return strings.Contains(strings.ToLower(s), strings.ToLower(text)) }
-	for _, o := range e.Orders {
-		if same(o.Order) || same(o.CustomerAssignment) || same(o.Cutover) {
-			p.Orders = append(p.Orders, orderRowOf(&o, e.Read))
-		}
+	orders, paging, err := listOrders(v, "", orderSearch(text))
+	if err != nil && e.Err == nil { // numbers and calls can be found without Redis
+		return err
 	}
-	slices.SortFunc(p.Orders, func(a, b orderRow) int { return cmp.Compare(a.ID, b.ID) })
+	if p.Orders = orders; paging.Next != "" {
+		p.MoreOrders = Prefix + "orders?" + url.Values{"search": {text}, "after": {paging.Next}}.Encode()
+	}
 	if isCall(text) {
 		for _, at := range brief.Live(e.Edges) {
 			if brief.NameOf(at.Edge) != c.Edge && away(&at, e.Read) != "" {
@@ -79,9 +77,10 @@ func onlyNumber(text string, numbers []admin.NumberRecord, orders int) string {
 
 // findPage is what a text may mean.
 type findPage struct {
-	Text    string
-	Orders  []orderRow
-	Numbers []foundNumber
+	Text       string
+	Orders     []orderRow
+	MoreOrders string // URL
+	Numbers    []foundNumber
 }
 
 type foundNumber struct{ Number, Href, Class, Side, Customer string }

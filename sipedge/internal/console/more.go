@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -44,34 +45,6 @@ func orderRowOf(o *admin.Order, now time.Time) orderRow {
 	return r
 }
 
-// ordersPage is every order.
-type ordersPage struct {
-	Rows    []orderRow
-	Imports bool // this person may take orders over from carriers
-}
-
-func (c *Console) orders(v *visit) error {
-	all, err := v.api.Orders(v.ctx())
-	if err != nil {
-		return err
-	}
-	var rows []orderRow
-	for i := range all {
-		rows = append(rows, orderRowOf(&all[i], time.Now()))
-	}
-	// What stands still comes first.
-	slices.SortStableFunc(rows, func(a, b orderRow) int {
-		if wrong := a.Wrong != ""; wrong != (b.Wrong != "") {
-			if wrong {
-				return -1
-			}
-			return 1
-		}
-		return 0
-	})
-	return c.render(v, http.StatusOK, "orders.html", frame{Title: "Orders", Nav: "orders", Page: ordersPage{rows, v.may(admin.Operator)}})
-}
-
 // road is the states that an order goes through when nothing is in its way.
 var road = []string{"draft", "validating", "submitted", "foc_confirmed", "armed", "activating", "ported", "settled"}
 
@@ -108,9 +81,9 @@ func (c *Console) order(v *visit) error {
 	if err != nil {
 		return err
 	}
-	e := c.evenings.get(v.ctx(), "")
-	if e == nil {
-		return v.ctx().Err()
+	edges, err := v.api.Edges(v.ctx())
+	if err != nil {
+		return err
 	}
 	now := time.Now()
 	p := &orderPage{orderRow: orderRowOf(&o, now), Wrong: o.Exceptions, Details: detailsOf(&o, now)}
@@ -137,12 +110,13 @@ func (c *Console) order(v *visit) error {
 	if x := o.CarrierOrder; x != nil && x.Problem != "" {
 		p.Correct = append(p.Correct, brief.Todo{Text: brief.Upper(x.Problem), Do: "Its carrier is " + x.Carrier + ", and calls it " + x.ID + "."})
 	}
-	for i := range e.Cutovers {
-		x := &e.Cutovers[i]
-		if x.Order != o.Order {
-			continue
-		}
-		p.Cutovers = append(p.Cutovers, rowOf(x, &o, e.Edges, v.by, now))
+	list, err := v.api.ListCutovers(v.ctx(), where("order="+o.Order))
+	if err != nil {
+		return err
+	}
+	for i := range list.Cutovers {
+		x := &list.Cutovers[i]
+		p.Cutovers = append(p.Cutovers, rowOf(x, &o, edges, v.by, now))
 		if x.Phase != "planned" || p.Planned != "" {
 			continue
 		}
@@ -252,9 +226,12 @@ func join(all, more []admin.Offender) []admin.Offender {
 
 // journalPage is the last entries, all kinds of them.
 type journalPage struct {
-	Find string
-	Rows []journalRow
+	Find  string
+	Rows  []journalRow
+	Older string // URL of the next page
 }
+
+const journalPageSize = 300
 
 type journalRow struct {
 	At, Who, Kind, Cutover, Href, Says, Detail string
@@ -269,7 +246,14 @@ func (c *Console) journal(v *visit) error {
 	all := past(func(e *admin.JournalEntry) bool {
 		return p.Find == "" || slices.ContainsFunc(e.Fields, func(f admin.JournalField) bool { return strings.Contains(f.Value, p.Find) })
 	})
-	for i := len(all) - 1; i >= 0 && len(p.Rows) < 300; i-- {
+	if before := v.r.URL.Query().Get("before"); before != "" {
+		all = all[:max(0, slices.IndexFunc(all, func(e admin.JournalEntry) bool { return e.ID == before }))]
+	}
+	if first := len(all) - journalPageSize; first > 0 {
+		all = all[first:]
+		p.Older = Prefix + "journal?" + url.Values{"find": {p.Find}, "before": {all[0].ID}}.Encode()
+	}
+	for i := len(all) - 1; i >= 0; i-- {
 		e := &all[i]
 		who, _, _ := strings.Cut(e.Who, "~") // an edge, without the name of its data folder
 		r := journalRow{At: e.At.UTC().Format("2 Jan 15:04:05.000"), Who: who, Kind: brief.Plain(e.Kind), Cutover: cmp.Or(e.Cutover, e.Order)}

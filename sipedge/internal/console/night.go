@@ -1,8 +1,10 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -72,7 +74,7 @@ func (p *past) read(ctx context.Context, api *client.Client) (func(func(*admin.J
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for {
-		page, err := api.Journal(ctx, p.after, 1000)
+		page, err := api.Journal(ctx, cmp.Or(p.after, strconv.Itoa(-maxPast)), 1000)
 		if err != nil {
 			return nil, err
 		}

@@ -5,13 +5,20 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
 	"github.com/speakops/sipedge/sipedge/admin/brief"
 )
 
-// evening is every cutover at one moment.
+// Finished cutovers stay on the Tonight page for recentFor, and at most maxLater future ones are listed.
+const (
+	recentFor = 7 * 24 * time.Hour
+	maxLater  = 100
+)
+
+// evening is the unfinished and recent cutovers at one moment, with their orders.
 type evening struct {
 	Read     time.Time
 	Facts    time.Time
@@ -30,9 +37,11 @@ func (c *Console) readEvening(ctx context.Context, _ string, before *evening) *e
 	api := c.as(watcher, readWithin)
 	e.Read = time.Now()
 	e.Err = func() (err error) {
-		if e.Cutovers, err = brief.Keep(e.Cutovers)(api.Cutovers(ctx)); err != nil {
+		cutovers, err := api.ListCutovers(ctx, where("phase!=settled,cancelled,rolled_back|window_close>"+e.Read.Add(-recentFor).UTC().Format(time.RFC3339)))
+		if err != nil {
 			return err
 		}
+		e.Cutovers = cutovers.Cutovers
 		if e.Edges, err = brief.Keep(e.Edges)(api.Edges(ctx)); err != nil {
 			return err
 		}
@@ -41,12 +50,16 @@ func (c *Console) readEvening(ctx context.Context, _ string, before *evening) *e
 			return err
 		}
 		e.Skew = time.Until(chain.Now)
-		orders, err := api.Orders(ctx)
+		var ids []string
+		for i := range e.Cutovers {
+			ids = append(ids, e.Cutovers[i].Order)
+		}
+		orders, err := api.ListOrders(ctx, where(awaitingPortOut+"|order="+strings.Join(ids, ",")))
 		if err != nil {
 			return err
 		}
 		e.Orders = map[string]admin.Order{}
-		for _, o := range orders {
+		for _, o := range orders.Orders {
 			e.Orders[o.Order] = o
 		}
 		e.Facts = e.Read
@@ -57,16 +70,17 @@ func (c *Console) readEvening(ctx context.Context, _ string, before *evening) *e
 
 // tonightPage is the cutovers of the day, and those of other days below.
 type tonightPage struct {
-	Day    string
-	Clock  string
-	Stale  string
-	Alarms [][]bit
-	Wanted []wantedRow // numbers that somebody else wants
-	Now    []tonightRow
-	Later  []tonightRow
-	Past   []tonightRow
-	Needs  int // cutovers that somebody has to do something for
-	now    time.Time
+	Day     string
+	Clock   string
+	Stale   string
+	Alarms  [][]bit
+	Wanted  []wantedRow // numbers that somebody else wants
+	Now     []tonightRow
+	Later   []tonightRow
+	Past    []tonightRow
+	Omitted int // future cutovers beyond Later
+	Needs   int // cutovers that somebody has to do something for
+	now     time.Time
 }
 
 func (p *tonightPage) storeTime() time.Time { return p.now }
@@ -117,6 +131,8 @@ func tellTonight(e *evening, by admin.Person) *tonightPage {
 	slices.SortFunc(p.Now, byTime)
 	slices.SortFunc(p.Later, byTime)
 	slices.SortFunc(p.Past, func(a, b tonightRow) int { return byTime(b, a) })
+	p.Omitted = max(0, len(p.Later)-maxLater)
+	p.Later = p.Later[:len(p.Later)-p.Omitted]
 	p.Past = p.Past[:min(len(p.Past), 20)]
 
 	// The time on the wall is that of the most cutovers.
