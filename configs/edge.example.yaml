@@ -58,7 +58,7 @@ trunks:                               # who may send us calls, and how their pro
     default_country: US               # how national numbers are read; default: international ones only
     limits: { cps: 100, burst: 200, concurrent: 2000 }   # 0 is no limit and the default; burst: a second's worth
     media: anchor                     # direct (default), or anchor: RTP runs through this edge; needs media.address
-    nat: false                        # true: its media comes from elsewhere than its SDP says
+    nat: false                        # true: reach it where its SIP and RTP come from, whatever Via, Contact and SDP say
     asymmetric_rtp: false             # true: send RTP to the address and port in its SDP, not to the source of its RTP
     hide: true                        # hide what lies behind the edge; needs media: anchor
     session_timer: transparent        # transparent, insert

@@ -73,7 +73,7 @@ type Trunk struct {
 	DefaultCountry string      `yaml:"default_country"`
 	Limits         TrunkLimits `yaml:"limits"`
 	Media          string      `yaml:"media"`          // direct, anchor
-	NAT            bool        `yaml:"nat"`            // its media comes from other addresses than its SDP says
+	NAT            bool        `yaml:"nat"`            // signaling and media go to where they come from, not to Via, Contact and SDP
 	AsymmetricRTP  bool        `yaml:"asymmetric_rtp"` // send RTP to the address and port in its SDP, not to the source of its RTP
 	Hide           bool        `yaml:"hide"`
 	SessionTimer   string      `yaml:"session_timer"`

@@ -31,7 +31,9 @@ func (e *Edge) readopt(list []records.Dialog) {
 		d.record, _ = r.Append(nil)
 		d.media = s.media.restore(r, d.trunk)
 		d.flows = [2]transport.Flow{flowIn(&r.Caller), flowIn(&r.Callee)}
-		if named, _ := top.recordedHop(&r.Callee); named.Addr() != r.Callee.Flow.Peer.Addr() {
+		if named, proto := top.recordedHop(&r.Callee); proto != transport.Inside {
+			// The gateway may no longer be configured, or its name may lead elsewhere.
+			e.named.note(r.Callee.Flow.Peer.Addr(), r.Expires)
 			e.named.note(named.Addr(), r.Expires)
 		}
 		d.places.retake(e, d.trunk, r)

@@ -20,6 +20,7 @@ import (
 	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/gateway"
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -129,6 +130,7 @@ func (top *compiler) addTrunks(c *configs.Edge, profiles map[string]*profile.Pro
 			one.anywhere = one.anywhere || one.user != nil && configs.Wide(src.Prefix)
 			top.sources.Insert(src.Prefix, append(slices.Clone(claims), &claim{one, src.Port, at, t.TLSSubject, t.Digest != nil && configs.Wide(src.Prefix)}))
 		}
+		top.hasNAT = top.hasNAT || t.NAT
 		top.byCertificate = top.byCertificate || t.TLSSubject != ""
 		if len(t.Sources) == 0 && t.TLSSubject != "" {
 			top.byName = append(top.byName, &claim{one, 0, at, t.TLSSubject, false})
@@ -245,6 +247,9 @@ func (top *compiler) hop(r *route, rc configs.Route, g configs.Gateway, index in
 	}
 	_, rest, _ := strings.Cut(g.URI, ":")
 	h.uri, h.trace, h.trusted = []byte(rest), g.Egress.Trace, g.Egress.Trusted
+	if q, err := locate.Parse(g.URI); err == nil { // Compile reports the error
+		h.host = q.Host
+	}
 	h.srtp, h.asymmetric = g.Egress.SRTP, g.Egress.AsymmetricRTP
 	for _, name := range slices.Sorted(maps.Keys(g.Egress.HeadersAdd)) {
 		h.add = append(h.add, name+": "+g.Egress.HeadersAdd[name]+"\r\n"...)

@@ -129,6 +129,9 @@ func addEnds(r *records.Dialog, inv *invite, l *leg, m *message.Message) {
 		Tag: m.ToTag, Contact: contactURI(m), Routes: bytes.Join(top.border.CalleeRoutes(m), []byte(", ")),
 		Flow: records.Flow{Proto: uint8(l.flow.Proto), Listener: top.listeners[l.flow.Listener].name, Peer: l.flow.Peer},
 	}
+	if l.callee.byName { // the name may lead elsewhere later
+		r.Callee.Flow.Peer, r.Callee.Flow.Proto = l.callee.addr, uint8(l.callee.proto)
+	}
 	r.Held = inv.places.held
 }
 
@@ -282,26 +285,47 @@ func (ds *dialogTable) noteTarget(inv *invite, m *message.Message) {
 	}
 	ds.noteResult(d, inv.reinvite.token.Direction, message.INVITE, m.Status, ds.shard.edge.now())
 	ds.refreshed(d, inv.legs[0].sent, m, ds.shard.edge.now())
+	ds.refreshTargets(d, inv.reinvite.token.Direction, contactURI(inv.request), contactURI(m))
+}
+
+// refreshTargets records the Contacts of a target refresh request and of its 2xx; nil is no change.
+func (ds *dialogTable) refreshTargets(d *dialog, direction token.Direction, request, response []byte) {
 	var r records.Dialog
 	if r.Decode(d.record) != nil {
 		return
 	}
-	request, response := contactURI(inv.request), contactURI(m)
+	before := nextURI(&r.Callee)
 	from, to := &r.Caller, &r.Callee
-	if inv.reinvite.token.Direction == token.ToCaller {
+	if direction == token.ToCaller {
 		from, to = to, from
 	}
 	if request != nil {
-		from.Contact = bytes.Clone(request)
+		from.Contact = request
 	}
 	if response != nil {
 		to.Contact = response
 	}
-	if named, _ := inv.topology.recordedHop(&r.Callee); named.Addr() != r.Callee.Flow.Peer.Addr() {
-		ds.shard.edge.named.note(named.Addr(), r.Expires)
-	}
 	r.Caller.CSeq, r.Callee.CSeq = d.cseq[byCaller], d.cseq[byCallee]
 	ds.keepRecord(d, &r)
+	if !bytes.Equal(before, nextURI(&r.Callee)) {
+		ds.followCallee(d)
+	}
+}
+
+// followCallee locates the server that the called side has moved a dialog to.
+func (ds *dialogTable) followCallee(d *dialog) {
+	var r records.Dialog
+	if d.dead || r.Decode(d.record) != nil {
+		return
+	}
+	s, flow := ds.shard, &r.Callee.Flow
+	to, missing := s.hops.locateServer(s.edge.topology.Load(), nextURI(&r.Callee), server{addr: flow.Peer, proto: transport.Proto(flow.Proto)}, nil)
+	if missing != nil {
+		s.names.wait(r.SIPCallID, missing, func(call.Instant) { ds.followCallee(d) })
+	} else if to.byName {
+		flow.Peer, flow.Proto = to.addr, uint8(to.proto)
+		ds.keepRecord(d, &r)
+	}
 }
 
 // begunBy is the way to the callee that a dialog began with, nil when this edge does not

@@ -28,11 +28,11 @@ func (ds *dialogTable) hangUp(d *dialog, why tooLong, now call.Instant) {
 		return
 	}
 	ds.shard.edge.log.Info(why.log+": hung up", "call", d.id.String(), "trunk", r.Trunk)
-	ds.sendBye(&r, &r.Caller, r.To, r.From, d.cseq[byCallee]+1, why, now)
-	ds.sendBye(&r, &r.Callee, r.From, r.To, d.cseq[byCaller]+1, why, now)
+	ds.sendBye(d, &r, &r.Caller, r.To, r.From, d.cseq[byCallee]+1, why, now)
+	ds.sendBye(d, &r, &r.Callee, r.From, r.To, d.cseq[byCaller]+1, why, now)
 }
 
-func (ds *dialogTable) sendBye(r *records.Dialog, to *records.End, from, toValue []byte, cseq uint32, why tooLong, now call.Instant) {
+func (ds *dialogTable) sendBye(d *dialog, r *records.Dialog, to *records.End, from, toValue []byte, cseq uint32, why tooLong, now call.Instant) {
 	if len(to.Contact) == 0 {
 		return
 	}
@@ -50,10 +50,19 @@ func (ds *dialogTable) sendBye(r *records.Dialog, to *records.End, from, toValue
 	if err != nil {
 		return
 	}
-	end := farEnd{side: token.ToCaller, at: to.Flow.Peer, proto: transport.Proto(to.Flow.Proto), trunk: top.trunkNamed(r.Trunk), route: token.ID(string(r.Route)), call: r.Call}
+	end := farEnd{side: token.ToCaller, at: to.Flow.Peer, proto: transport.Proto(to.Flow.Proto), trunk: top.trunkNamed(r.Trunk), route: token.ID(string(r.Route)), call: r.Call, dialog: d}
 	if to == &r.Callee {
 		end.side = token.ToCallee
 		end.at, end.proto = top.recordedHop(to)
+	} else {
+		end.at = d.flows[byCaller].Peer
+	}
+	if missing := ds.shard.hops.resolve(&end, &u); missing != nil {
+		ds.shard.names.wait(r.SIPCallID, missing, func(now call.Instant) {
+			ds.shard.ladder.resume(r.Call, now)
+			ds.sendBye(d, r, to, from, toValue, cseq, why, now)
+		})
+		return
 	}
 	if next, ok := ds.shard.hops.to(&end, &u, top.listenerByName(to.Flow.Listener), top); ok {
 		ds.shard.sendOwn(&req, next, nil, now)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -16,11 +17,12 @@ type dialogRouter struct{ shard *shard }
 // dialogRequest is an in-dialog request that may pass: how it is rewritten, and where it goes.
 type dialogRequest struct {
 	rewrite.InDialog
-	next   nextHop
-	trunk  *trunk
-	media  *anchor
-	dialog *dialog // nil if it is not remembered here, or is another fork
-	loop   rewrite.Loop
+	next    nextHop
+	trunk   *trunk
+	media   *anchor
+	dialog  *dialog       // nil if it is not remembered here, or is another fork
+	missing *locate.Query // a name that must be resolved before next is known
+	loop    rewrite.Loop
 }
 
 // requestContext is what the response to the request depends on. The request as it came and as
@@ -48,6 +50,10 @@ var (
 // hidden addresses only, and may be missing.
 func (d *dialogRouter) handle(f transport.Flow, m *message.Message, top *topology, key, id uint64, now call.Instant) {
 	p, code, reason := d.admit(f, m, top, now)
+	if p.missing != nil {
+		d.shard.names.retry(f, m, p.missing)
+		return
+	}
 	if p.Token.Call != (callID{}) {
 		d.shard.ladder.belongs(p.Token.Call, 0)
 		if code != 0 {
@@ -117,6 +123,7 @@ func (d *dialogRouter) admit(f transport.Flow, m *message.Message, top *topology
 		d.shard.edge.alerts.forged(f, m, "next_hop")
 		return p, 403, "Route Refused"
 	}
+	d.followNAT(f, m, top, &p)
 	p.Trunk, p.Trusted, p.Source, p.Out = p.trunk.written(), p.Token.Flags&flagTrusted != 0, f.Peer, p.next.listener
 	p.Secret = p.Token.Flags&flagSecret != 0
 	_, p.Known = d.shard.dialogs.up[p.Token.Call]
@@ -152,7 +159,10 @@ func (d *dialogRouter) findNextHop(m *message.Message, top *topology, p *dialogR
 	if p.Token.Direction == token.ToCaller {
 		listener = p.Token.In
 	}
-	end := farEnd{side: p.Token.Direction, at: p.Token.Hop, proto: transport.Proto(p.Token.HopProto), trunk: p.trunk, route: p.Token.Route, call: p.Token.Call}
+	end := farEnd{side: p.Token.Direction, at: p.Token.Hop, proto: transport.Proto(p.Token.HopProto), trunk: p.trunk, route: p.Token.Route, call: p.Token.Call, dialog: p.dialog}
+	if p.missing = d.shard.hops.resolve(&end, &u); p.missing != nil {
+		return true
+	}
 	p.next, ok = d.shard.hops.to(&end, &u, top.listenerByHash(listener), top)
 	return ok
 }

@@ -6,6 +6,7 @@ import (
 	"net/netip"
 
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/media/quality"
 	"github.com/speakops/sipedge/sipedge/message"
@@ -55,15 +56,25 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 		return
 	}
 	up := flowOf(raw, source)
-	if _, t := lr.shard.border().CalleeToken(m); t != nil && lr.shard.ladder.tape != nil {
-		lr.shard.ladder.belongs(t.Call, 0)
-	}
 	top := lr.shard.edge.topology.Load()
 	if int(up.Listener) >= len(top.listeners) {
 		return
 	}
 	up.Proto = top.listeners[up.Listener].proto
+	up.Local = top.listeners[up.Listener].floating
 	old, t := top.border.CalleeToken(m)
+	var callee server
+	if t != nil {
+		var missing *locate.Query
+		if callee, missing = lr.callee(f, m, t, top); missing != nil {
+			lr.shard.names.retry(f, m, missing)
+			return
+		}
+		lr.shard.ladder.belongs(t.Call, 0)
+		if d := lr.shard.dialogs.up[t.Call]; d != nil && d.flows[byCaller].Local.IsValid() {
+			up.Local = d.flows[byCaller].Local
+		}
+	}
 	if t == nil {
 		trunk := top.trunkInDialog(up, lr.shard.edge.namesOf(up), nil)
 		body := lr.shard.media.hidden(trunk, f, m)
@@ -76,7 +87,7 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 	} else {
 		seal := *t
 		seal.Direction, seal.Flags = token.ToCallee, seal.Flags|secrecy(m)
-		seal.Hop, seal.HopProto = lr.shard.hops.callee(top, m, f)
+		seal.Hop, seal.HopProto = callee.addr, uint8(callee.proto)
 		if m.Status >= 200 {
 			answered := lr.shard.edge.wall(now)
 			if r, ok := lr.shard.dialogs.record(t.Call); ok {
@@ -94,6 +105,15 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 		lr.shard.out = lr.shard.rewrite.ToCaller(&top.border, trunk.written(), m, &sw, nil, body, int(up.Listener), lr.shard.out[:0])
 	}
 	lr.shard.wire.respond(&returnPath{flow: up, viaPort: below.Port}, lr.shard.out)
+}
+
+// callee returns the server of a response to the INVITE of a call. A copy of the answer leads where the first one did.
+func (lr *lateResponses) callee(f transport.Flow, m *message.Message, t *token.Token, top *topology) (server, *locate.Query) {
+	if r, ok := lr.shard.dialogs.record(t.Call); ok && bytes.Equal(r.Callee.Tag, m.ToTag) && bytes.Equal(nextURI(&r.Callee), top.nextToOurs(m)) {
+		addr, proto := top.recordedHop(&r.Callee)
+		return server{addr: addr, proto: proto}, nil
+	}
+	return lr.shard.hops.callee(top, m, f, nil)
 }
 
 // mediaOfLastRun finds the media of a dialog that was taken over from the last

@@ -27,6 +27,7 @@ type leg struct {
 	flow     transport.Flow
 	gateway  *gatewayPeer // nil for a re-INVITE
 	addr     netip.AddrPort
+	callee   server // that the response in hand names
 	sent     []byte // the INVITE as sent, until its final response
 	ack      []byte // the ACK of its non-2xx final
 	token    []byte // the route token put into it

@@ -20,7 +20,10 @@ type listener struct {
 	host  []byte
 	port  uint16
 	shown netip.AddrPort // the address ladders and captures give it
-	media netip.Addr     // written into SDP; the zero value means media.address
+	// floating is the advertised address of a wildcard UDP listener: the source of datagrams to
+	// a peer of which it is no longer known where it sent to.
+	floating netip.Addr
+	media    netip.Addr // written into SDP; the zero value means media.address
 }
 
 // listenerFor picks where a request towards a target leaves: by the wanted
@@ -120,6 +123,9 @@ func (top *compiler) addListeners(c *configs.Edge) {
 		one := listener{
 			name: l.Name, hash: token.ID(l.Name), proto: protoNamed(l.Transport), addr: l.Address,
 			host: []byte(strings.Trim(host, "[]")), port: port, shown: shownAddr(l), media: l.MediaAddress,
+		}
+		if one.proto == transport.UDP && one.shown != l.Address && (l.Address.Addr().Is6() || one.shown.Addr().Is4()) {
+			one.floating = one.shown.Addr()
 		}
 		top.listeners = append(top.listeners, one)
 		top.border.Listeners = append(top.border.Listeners, rewrite.NewListener(l.Transport, host, port))

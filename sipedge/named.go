@@ -1,13 +1,16 @@
 package sipedge
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -19,18 +22,65 @@ import (
 // Record-Route or Contact of its own, and signals from its own address. What the
 // gateway's side has named for a dialog is a next hop and a source of that dialog.
 
+// server is the address and transport at which the called side has a dialog.
+type server struct {
+	addr   netip.AddrPort
+	proto  transport.Proto
+	byName bool // its URI has a host name
+}
+
 // callee is where the caller's requests go in the dialog that a response of the
 // gateway's side begins: the Record-Route next to ours, else the Contact, where that
-// is an address that this edge can reach, and else where the response came from.
-func (nh *nextHops) callee(top *topology, m *message.Message, f transport.Flow) (netip.AddrPort, uint8) {
+// leads to an address that this edge can reach, and else where the response came from.
+// g is the gateway, nil if unknown. If a name must be resolved first, callee returns its query.
+func (nh *nextHops) callee(top *topology, m *message.Message, f transport.Flow, g *gatewayPeer) (server, *locate.Query) {
 	if f.Proto == transport.Inside {
-		return f.Peer, uint8(f.Proto)
+		return server{addr: f.Peer, proto: f.Proto}, nil
 	}
-	at, proto := top.namedHop(top.nextToOurs(m), f.Peer, f.Proto)
-	if at.Addr() != f.Peer.Addr() && !top.set.Owns(at.Addr()) {
-		nh.shard.edge.named.note(at.Addr(), time.Now().Add(top.maxDuration+time.Hour))
+	return nh.locateServer(top, top.nextToOurs(m), server{addr: f.Peer, proto: f.Proto}, g)
+}
+
+// locateServer returns the server of a URI that the called side has named, or from if the URI is of
+// no use. In-dialog traffic from that server is accepted from now on.
+func (nh *nextHops) locateServer(top *topology, uri []byte, from server, g *gatewayPeer) (to server, missing *locate.Query) {
+	u, err := message.ParseURI(uri)
+	if err != nil {
+		return from, nil
 	}
-	return at, uint8(proto)
+	named, proto, isAddr := hostOf(&u)
+	usable := func(a netip.AddrPort, p transport.Proto) bool { return top.usableHop(a, p, from.addr) }
+	switch {
+	case isAddr:
+	case top.namesGateway(u.Host, g): // the host that took the call, even if DNS now says otherwise
+		named = netipPort(from.addr, cmp.Or(u.Port, from.addr.Port()))
+		if _, given := u.Param("transport"); !given {
+			proto = from.proto
+		}
+	default:
+		var servers []locate.Server
+		if servers, missing = nh.shard.names.lookup(&u, from.proto); missing != nil {
+			return from, missing
+		}
+		named, proto, _ = pickServer(servers, from.addr.Addr(), usable)
+	}
+	to = server{from.addr, from.proto, !isAddr}
+	if named.IsValid() && named != from.addr && usable(named, proto) {
+		to.addr, to.proto = named, proto
+	}
+	// The name of a gateway may move to other addresses while the call lasts.
+	if a := to.addr.Addr(); a != from.addr.Addr() && !top.set.Owns(a) || g != nil && g.host != "" {
+		nh.shard.edge.named.note(a, time.Now().Add(top.maxDuration+time.Hour))
+	}
+	return to, nil
+}
+
+// namesGateway reports whether host is the configured name of g, or with g nil of any gateway.
+func (top *topology) namesGateway(host []byte, g *gatewayPeer) bool {
+	is := func(g *gatewayPeer) bool { return g.host != "" && strings.EqualFold(g.host, string(host)) }
+	if g != nil {
+		return is(g)
+	}
+	return slices.ContainsFunc(top.gateways, is)
 }
 
 // nextToOurs is the URI that the caller's requests go to after this edge.
@@ -54,10 +104,16 @@ func (top *topology) namedHop(uri []byte, at netip.AddrPort, over transport.Prot
 		return at, over
 	}
 	named, proto, isAddr := hostOf(&u)
-	if !isAddr || named == at || !reachable(named.Addr(), at.Addr()) || top.ownSocket(named) || top.listenerFor(-1, proto, named.Addr()) < 0 {
+	if !isAddr || named == at || !top.usableHop(named, proto, at) {
 		return at, over
 	}
 	return named, proto
+}
+
+// usableHop reports whether the edge may send to an address that a peer at another address has named.
+func (top *topology) usableHop(named netip.AddrPort, proto transport.Proto, peer netip.AddrPort) bool {
+	refused := !reachable(named.Addr(), peer.Addr()) || top.ownSocket(named) || top.listenerFor(-1, proto, named.Addr()) < 0
+	return !refused
 }
 
 // carrierNAT is the space that carriers use behind their own NAT (RFC 6598).
@@ -91,14 +147,18 @@ func (nh *nextHops) namedLater(at netip.AddrPort, end *farEnd, top *topology) bo
 	return named == at
 }
 
-// recordedHop is calleeHop from what is remembered of a dialog.
+// recordedHop is callee from what is remembered of a dialog. For a host name, the record's
+// flow has the address that the name was resolved to.
 func (top *topology) recordedHop(callee *records.End) (netip.AddrPort, transport.Proto) {
-	uri := callee.Contact
-	for first := range message.SplitValues(callee.Routes) {
-		uri = rewrite.FirstURI(first)
-		break
+	return top.namedHop(nextURI(callee), callee.Flow.Peer, transport.Proto(callee.Flow.Proto))
+}
+
+// nextURI returns the URI that requests for one side of a dialog go to: its first route, else its Contact.
+func nextURI(end *records.End) []byte {
+	for first := range message.SplitValues(end.Routes) {
+		return rewrite.FirstURI(first)
 	}
-	return top.namedHop(uri, callee.Flow.Peer, transport.Proto(callee.Flow.Proto))
+	return end.Contact
 }
 
 // namedServers are addresses that gateways have named for dialogs: in-dialog traffic

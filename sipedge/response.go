@@ -5,6 +5,7 @@ import (
 
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -41,6 +42,15 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 			ev.Kind = call.CancelResponse
 		}
 		l := &tx.legs[c.leg]
+		if ev.Kind == call.Response && m.Status > 100 && m.Status < 300 && !tx.reinvite.on {
+			var missing *locate.Query
+			if l.callee, missing = s.hops.callee(tx.topology, m, l.flow, l.gateway); missing != nil {
+				s.names.retry(f, m, missing)
+				s.ladder.resume(tx.id, now)
+				tx.step(call.Event{Kind: call.Response, Branch: c.leg, Code: 100}, nil, now) // the gateway is not silent
+				return
+			}
+		}
 		s.ladder.belongs(tx.id, l.actor())
 		if !l.heard && !tx.reinvite.on { // a re-INVITE may be answered by a trunk
 			s.edge.queues.gatewayResponded(f)
@@ -80,7 +90,7 @@ func (inv *invite) relay(ef call.Effect, m *message.Message, now call.Instant) {
 		In: inv.topology.listeners[inv.flow.Listener].hash, Out: inv.topology.listeners[l.flow.Listener].hash,
 		Expires: inv.expires(),
 	}
-	t.Hop, t.HopProto = s.hops.callee(inv.topology, m, l.flow)
+	t.Hop, t.HopProto = l.callee.addr, uint8(l.callee.proto)
 	if ef.Code >= 200 {
 		t.Answered = uint32(wall.Unix())
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/speakops/sipedge/sipedge/message/token"
 )
 
-// seal makes the route token by which the callee's requests find the caller.
+// seal makes the route token by which the callee's requests find the caller: where it receives
+// responses, which need not be the port that it sends from.
 func (l *leg) seal(m *message.Message, out int) {
 	inv, top := l.inv, l.inv.topology
 	t := token.Token{
@@ -17,7 +18,7 @@ func (l *leg) seal(m *message.Message, out int) {
 		Call:      inv.id, Edge: top.edgeHash, Trunk: inv.trunk.hash, Route: l.gateway.route.hash,
 		Authority: uint8(l.gateway.route.Authority), Flags: l.marks(), Revision: inv.decision.Revision, Number: uint64(inv.decision.PublicNumber),
 		In: top.listeners[inv.flow.Listener].hash, Out: top.listeners[out].hash,
-		Hop: inv.source, HopProto: uint8(inv.flow.Proto),
+		Hop: inv.flow.Peer, HopProto: uint8(inv.flow.Proto),
 		Expires: inv.expires(),
 	}
 	l.token = top.border.Ring.Seal(inv.shard.buffers.keep(l.token, nil), &t, m.CallID, m.FromTag)

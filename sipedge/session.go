@@ -38,9 +38,12 @@ func (ds *dialogTable) refreshed(d *dialog, sent []byte, m *message.Message, now
 	ds.arm(d)
 }
 
-// refreshedBy is refreshed for the 2xx of an UPDATE.
+// refreshedBy is refreshed for the 2xx of an UPDATE, which refreshes the targets too (RFC 3311 section 5.1).
 func (ds *dialogTable) refreshedBy(x *exchange, m *message.Message, now call.Instant) {
 	if d := ds.up[x.forCall]; d != nil && x.method == message.UPDATE {
 		ds.refreshed(d, x.request.Sent, m, now)
+		if request := &ds.shard.spare; x.inDialog && m.Status/100 == 2 && request.Parse(x.request.Raw) == nil {
+			ds.refreshTargets(d, x.direction(), contactURI(request), contactURI(m))
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/challenge"
+	"github.com/speakops/sipedge/sipedge/gateway/locate"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/records"
@@ -28,6 +29,7 @@ type shard struct {
 	media     anchors
 	testlines testLines
 	hops      nextHops
+	names     hostNames
 	wire      wire
 	replies   responder
 	inDialog  dialogRouter
@@ -60,6 +62,7 @@ func newShard(e *Edge, seed maphash.Seed) *shard {
 	s.media = anchors{shard: s, calls: map[callID]*anchor{}, body: make([]byte, 0, bufferSize)}
 	s.testlines = testLines{shard: s, calls: map[string]*lineCall{}}
 	s.hops, s.wire, s.replies, s.inDialog, s.late = nextHops{shard: s}, wire{shard: s}, responder{s}, dialogRouter{s}, newLateResponses(s)
+	s.names = hostNames{shard: s, cache: map[locate.Query]hostEntry{}, waiting: map[string][]waitingStep{}}
 	s.reporter = reporter{edge: e, ladder: &s.ladder}
 	s.alarm = time.AfterFunc(time.Hour, s.tick)
 	s.alarm.Stop()
@@ -125,8 +128,16 @@ func (inv *invite) failAfterPanic() {
 func (s *shard) receive(f transport.Flow, m *message.Message, now call.Instant) {
 	s.mu.Lock()
 	defer s.finishStep(now)
+	if !s.names.queue(f, m) {
+		s.dispatch(f, m, now)
+	}
+}
+
+// dispatch handles one message. The shard is locked.
+func (s *shard) dispatch(f transport.Flow, m *message.Message, now call.Instant) {
 	s.ladder.arrived(f, m, now)
 	if m.Request {
+		s.edge.forceRPort(f, m)
 		s.handleRequest(f, m, now)
 	} else {
 		s.handleResponse(f, m, now)
@@ -226,6 +237,7 @@ func (k sink) Refuse(f transport.Flow, m *message.Message, fault *message.Fault)
 	if !k.e.strangers.mayAnswer(t, f, k.e.wall(now)) {
 		return
 	}
+	k.e.forceRPort(f, m)
 	s := k.e.shardOf(m.CallID)
 	s.mu.Lock()
 	defer s.finishStep(now)

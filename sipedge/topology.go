@@ -38,6 +38,7 @@ type topology struct {
 	byName      []*claim // trunks known by certificate
 	// byCertificate says that a certificate makes a difference for some trunk.
 	byCertificate bool
+	hasNAT        bool // some trunk has nat: true
 	routes        map[routing.RouteID]*route
 	routeByHash   map[uint32]*route
 	gateways      []*gatewayPeer
@@ -110,6 +111,7 @@ type gatewayPeer struct {
 	id      routing.GatewayID
 	route   *route
 	uri     []byte // host:port;params for the Request-URI
+	host    string // of its URI, in lower case; "" for an address
 	format  e164.Format
 	add     []byte
 	secret  bool // there is one in add

@@ -36,7 +36,7 @@ func (wr *wire) next(n nextHop, b []byte) (transport.Flow, error) {
 func (wr *wire) flowBack(n nextHop) (transport.Flow, error) {
 	switch n.proto {
 	case transport.UDP:
-		return transport.Flow{Listener: uint8(n.listener), Peer: n.addr}, nil
+		return transport.Flow{Listener: uint8(n.listener), Peer: n.addr, Local: n.local}, nil
 	case transport.Inside:
 		return inside(uint8(n.listener)), nil
 	}

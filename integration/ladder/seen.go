@@ -43,6 +43,8 @@ var unseen = map[string]string{
 	"TestRepeatedAckOfAFailedReinvite":          "a tomb has no call",
 	"TestUnacknowledgedCallIsHungUp/restarted":  "the memory of the last run is gone",
 	"TestTrunksAtOneSourceKeepTheirOwnRules":    "a question for a password is no refusal",
+	"TestServerNamedByName":                     "the memory of the last run is gone",
+	"TestGatewayNameMovesDuringACall/restart":   "the memory of the last run is gone",
 	"TestPanicCostsOneCall":                     "the ACK of a call that panicked",
 	"TestCallerLimit":                           "the memory of the last run is gone",
 	"TestDigestTrunk":                           "a question for a password is no refusal",

@@ -90,7 +90,7 @@ func (s *search) plain(name string, ips []netip.Addr) []Server {
 	srv := Server{Name: name, Proto: s.q.Proto}
 	// RFC 3261 18.1.1: a URI that leaves the transport open leaves it to size.
 	srv.HasTCP = srv.Proto == transport.UDP && !s.q.Named
-	srv.Addrs = withPort(ips, s.q.port(srv.Proto))
+	srv.Addrs = s.withPort(ips, s.q.port(srv.Proto))
 	return []Server{srv}
 }
 
@@ -214,7 +214,7 @@ func (s *search) fromSRV(p transport.Proto, records []*dns.SRV, tcp map[door]boo
 		r := records[i]
 		servers = append(servers, Server{
 			Name: names[i], Proto: p, Rank: int(r.Priority), Weight: r.Weight,
-			Addrs:  withPort(ips, r.Port),
+			Addrs:  s.withPort(ips, r.Port),
 			HasTCP: p == transport.UDP && tcp[door{names[i], r.Port}],
 		})
 	}
@@ -237,7 +237,7 @@ func (s *search) addresses(names ...string) [][]netip.Addr {
 	for i, a := range s.ask(keys...) {
 		s.note(a)
 		for _, ip := range a.addrs {
-			if len(byName[keys[i].name]) < MaxAddrs && !slices.Contains(byName[keys[i].name], ip) {
+			if len(byName[keys[i].name]) < s.q.maxAddrs() && !slices.Contains(byName[keys[i].name], ip) {
 				byName[keys[i].name] = append(byName[keys[i].name], ip)
 			}
 		}
@@ -263,9 +263,9 @@ func (s *search) note(a found) {
 	s.err = cmp.Or(s.err, a.err)
 }
 
-func withPort(ips []netip.Addr, port uint16) []netip.AddrPort {
+func (s *search) withPort(ips []netip.Addr, port uint16) []netip.AddrPort {
 	var out []netip.AddrPort
-	for _, ip := range ips[:min(len(ips), MaxAddrs)] {
+	for _, ip := range ips[:min(len(ips), s.q.maxAddrs())] {
 		out = append(out, netip.AddrPortFrom(ip, port))
 	}
 	return out

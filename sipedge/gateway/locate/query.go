@@ -10,6 +10,7 @@ package locate
 import (
 	"errors"
 	"fmt"
+	"math"
 	"net/netip"
 	"strings"
 
@@ -27,6 +28,9 @@ type Query struct {
 	Secure bool // sips: TLS and nothing else
 	NoIPv4 bool // addresses of this family are of no use to the asker
 	NoIPv6 bool
+
+	Transient bool // the name is not configured: Refresh lets the cache forget it
+	All       bool // every address of a server is wanted, not only MaxAddrs
 }
 
 // Parse reads a sip or sips URI. User part and headers play no role; maddr
@@ -140,4 +144,11 @@ func (q *Query) useful(ip netip.Addr) bool {
 		return !q.NoIPv4
 	}
 	return !q.NoIPv6
+}
+
+func (q *Query) maxAddrs() int {
+	if q.All {
+		return math.MaxInt // the size of a DNS message bounds them
+	}
+	return MaxAddrs
 }

@@ -92,7 +92,7 @@ func (r *Resolver) Lookup(ctx context.Context, q Query) (Answer, error) {
 // due, up to half a minute when name servers are slow, and what it used is never
 // forgotten. Where they fail it answers what was known, with the reason in Answer.Err.
 func (r *Resolver) Refresh(ctx context.Context, q Query) (Answer, error) {
-	return r.search(ctx, q, true)
+	return r.search(ctx, q, !q.Transient)
 }
 
 func (r *Resolver) search(ctx context.Context, q Query, pinned bool) (Answer, error) {
