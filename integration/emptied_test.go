@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -23,7 +24,13 @@ func TestAnArmedCutoverOutlivesItsStore(t *testing.T) {
 				Documents map[string]map[string]struct{ Bytes []byte }
 			}
 			text, err := os.ReadFile(filepath.Join(l.Dir, []string{"edge-1", "edge-2", "edge-3"}[i]+".data", "cutover", "documents.json"))
-			return err == nil && json.Unmarshal(text, &c) == nil && strings.Contains(string(c.Documents["orders"]["o-1007"].Bytes), `"phase":"armed"`)
+			armed := false
+			for lines := json.NewDecoder(bytes.NewReader(text)); err == nil && lines.Decode(&c) == nil; { // a snapshot, then changes
+				if doc, ok := c.Documents["orders"]["o-1007"]; ok {
+					armed = bytes.Contains(doc.Bytes, []byte(`"phase":"armed"`))
+				}
+			}
+			return armed
 		})
 	}
 	rdb := p.labs[0].Redis.Client()
