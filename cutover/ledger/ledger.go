@@ -13,6 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/delta"
 	"github.com/speakops/sipedge/routing/feed"
 )
 
@@ -34,6 +35,8 @@ type Ledger struct {
 	opts Options
 
 	heard func(answer) // by tests: every answer, with the store time it was given at
+
+	decoder delta.Decoder
 
 	mu     sync.Mutex
 	bodies known // decoded already; at most maxBodies
@@ -211,7 +214,7 @@ func (l *Ledger) body(id cutover.RevisionID, text string, k known) (*cutover.Rev
 	if id == "" || text == "" && k[id] != nil {
 		return k[id], nil
 	}
-	r, err := cutover.DecodeRevision([]byte(text))
+	r, err := l.decoder.Decode(text)
 	if err == nil && r.ID != id {
 		err = fmt.Errorf("it is that of %s", r.ID)
 	}

@@ -123,7 +123,9 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 			}
 			d.step(ctx, store, s.StoreSeen)
 		}
-		d.asked.Store(true)
+		if !d.asked.Swap(true) {
+			nudge(d.beat) // the first heartbeat may have said that this edge is not ready
+		}
 		d.finishInspection(ctx, store)
 		d.compact()
 		wait := d.opts.Poll
