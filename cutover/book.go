@@ -26,17 +26,18 @@ type Lists func(ListID) (List, bool)
 // for none. It fails when a list is missing.
 func Compile(p Pair, floors *Floors, lists Lists) (*Book, error) {
 	b := &Book{Pair: p, floors: floors}
-	count := 0
+	count, cutovers := 0, 0
 	for _, r := range []*Revision{p.Committed, p.Prepared} {
 		if r == nil {
 			continue
 		}
+		cutovers = max(cutovers, len(r.Schedule))
 		for i := range r.Schedule {
 			count += r.Schedule[i].Count
 		}
 	}
 	b.live = newIndex(count)
-	groups := map[[2]ID]uint16{}
+	groups := make(map[[2]ID]uint16, cutovers)
 	if r := p.Committed; r != nil {
 		for i := range r.Schedule {
 			c := &r.Schedule[i]
@@ -48,12 +49,18 @@ func Compile(p Pair, floors *Floors, lists Lists) (*Book, error) {
 	if r := p.Prepared; r != nil {
 		for i := range r.Schedule {
 			c := &r.Schedule[i]
+			if was := p.Committed.Cutover(c.ID); was != nil && was.List == c.List && was.Count == c.Count {
+				if at, entered := groups[[2]ID{c.ID, ""}]; entered {
+					b.names[at][1] = c.ID // the same numbers in both revisions: one group serves both
+					continue
+				}
+			}
 			if err := b.enter(c, [2]ID{"", c.ID}, groups, lists); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return b, b.speak(groups)
+	return b, b.speak()
 }
 
 // enter puts the numbers of one cutover under its group: the pair of cutovers a
@@ -89,9 +96,9 @@ func (b *Book) enter(c *Cutover, group [2]ID, groups map[[2]ID]uint16, lists Lis
 }
 
 // speak words the schedule of every group.
-func (b *Book) speak(groups map[[2]ID]uint16) error {
-	b.say = make([]routing.Schedule, len(groups))
-	for name, at := range groups {
+func (b *Book) speak() error {
+	b.say = make([]routing.Schedule, len(b.names))
+	for at, name := range b.names {
 		s := routing.Schedule{Open: b.Pair.Prepared != nil}
 		var err error
 		if s.Committed, err = timeline(b.Pair.Committed, name[0]); err != nil {
