@@ -27,6 +27,7 @@ func init() {
 		becauseTestLine:                       testLine,
 		string(routing.LoopGuard):             loopGuard,
 		string(routing.PSAP):                  psap,
+		becauseReplaces:                       replaces,
 	}
 }
 
@@ -94,6 +95,12 @@ func testLine(a *Auditor, d *Decision) (string, bool) {
 	}
 	return "", true
 }
+
+const becauseReplaces = "replaces"
+
+// replaces checks an INVITE that followed the call it replaces. Its record does not name that call,
+// so it is counted as not proved.
+func replaces(*Auditor, *Decision) (string, bool) { return "", false }
 
 // psap: an emergency service calls back, on a trunk that is trusted to say so.
 func psap(a *Auditor, d *Decision) (string, bool) {

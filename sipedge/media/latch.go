@@ -12,16 +12,18 @@ import (
 // that, another source takes over only if it has a higher rank, or if it is the same
 // stream behind a NAT that has changed its mapping.
 type latch struct {
-	signalled  netip.AddrPort // from SDP; zero for none
-	peer       netip.Addr     // another address that an end behind NAT is expected to send from
+	// Fields that every packet needs come first.
+	source     netip.AddrPort // what it is, or last was, locked to
+	locked     bool
 	nat        bool
 	asymmetric bool // send to the port in the SDP, wherever packets come from
 	mute       bool // on hold in the style of RFC 2543: nothing is sent there
 
-	source netip.AddrPort // what it is, or last was, locked to
-	locked bool
-	ssrc   uint32        // of the last packet from source
-	heard  time.Duration // when that packet arrived; 0 if none has since a restart
+	ssrc  uint32        // of the last packet from source
+	heard time.Duration // when that packet arrived; 0 if none has since a restart
+
+	signalled netip.AddrPort // from SDP; zero for none
+	peer      netip.Addr     // another address that an end behind NAT is expected to send from
 
 	agreed time.Duration // when the last offer and answer completed, or the call was answered
 	until  time.Duration // end of the window in which any address may lock it; NAT only
@@ -85,6 +87,12 @@ func (l *latch) rank(from netip.AddrPort) int {
 	return rankUnknown
 }
 
+// steady is the fast path of admit: the packet is from the locked source, and nothing needs
+// to be remembered about it because the source cannot rebind.
+func (l *latch) steady(from netip.AddrPort) bool {
+	return l.locked && from == l.source && !l.nat && !l.asymmetric
+}
+
 // admit reports whether a packet belongs to this end, and whether it has just locked the port.
 func (l *latch) admit(from netip.AddrPort, ssrc uint32, at time.Duration) (ok, fresh bool) {
 	if l.locked && from == l.source {
@@ -143,12 +151,13 @@ func (l *latch) rebound(from netip.AddrPort, ssrc uint32, at time.Duration) bool
 	if !l.nat && !l.asymmetric {
 		return false
 	}
-	sameHost, inWindow := from.Addr() == l.source.Addr(), at < l.until
-	if sameHost && inWindow && l.heard <= l.agreed && l.source != l.signalled {
-		return true // the first packet since an offer and answer
+	sameHost := from.Addr() == l.source.Addr()
+	renegotiated := at < l.until && l.heard <= l.agreed // silent since a recent offer and answer
+	if sameHost && renegotiated && l.source != l.signalled {
+		return true
 	}
 	continues := ssrc == l.ssrc || l.heard == 0
-	return (sameHost || inWindow) && continues && at-max(l.heard, l.agreed) >= rebindSilence
+	return (sameHost || renegotiated) && continues && at-max(l.heard, l.agreed) >= rebindSilence
 }
 
 // final reports whether no other source can take the lock before the next offer, so
@@ -159,6 +168,14 @@ func (l *latch) final() bool {
 
 // target is where packets for this end go, invalid for nowhere.
 func (l *latch) target() netip.AddrPort {
+	if l.locked && !l.mute && !l.asymmetric {
+		return l.source
+	}
+	return l.fallback()
+}
+
+// fallback is the slow path of target.
+func (l *latch) fallback() netip.AddrPort {
 	switch {
 	case l.mute:
 		return netip.AddrPort{}

@@ -151,6 +151,13 @@ func TestLatch(t *testing.T) {
 			s.sendsTo("far-nat-2")
 			s.relayed("far-nat-2", 1)
 		},
+		"nat: a new host is followed after an offer": func(s *latchScript) {
+			s.sdp("private")
+			s.stream(time.Minute, 1, "nat")
+			s.sdp("private")
+			s.stream(rebindSilence, 1, "far-nat")
+			s.sendsTo("far-nat")
+		},
 		"nat: no other source takes a stream that is flowing": func(s *latchScript) {
 			s.sdp("private")
 			s.relayed("nat", 1)
@@ -164,9 +171,9 @@ func TestLatch(t *testing.T) {
 		},
 		"nat: no other stream takes a silent one": func(s *latchScript) {
 			s.sdp("private")
-			s.stream(10*time.Second, 1, "nat")
-			s.stream(10*time.Second, 6, "nat-2")
+			s.relayed("nat", 1)
 			s.stream(10*time.Second, 1, "unknown")
+			s.stream(10*time.Second, 6, "nat-2")
 			s.sdp("private")
 			s.stream(10*time.Second, 6, "unknown")
 			s.sendsTo("nat")

@@ -163,6 +163,13 @@ func (p *port) arrived(b []byte, from netip.AddrPort, at time.Duration, h *rtp.H
 	defer st.relay.survive() // after the lock is free again
 	st.mu.Lock()
 	defer st.mu.Unlock()
+	p.forward(b, from, at, h)
+}
+
+// forward relays one datagram. It is separate from arrived because defers are slower in a
+// function with this many returns.
+func (p *port) forward(b []byte, from netip.AddrPort, at time.Duration, h *rtp.Header) {
+	st := p.stream
 	c := &st.relay.Counters
 	switch {
 	case st.closed:
@@ -174,9 +181,11 @@ func (p *port) arrived(b []byte, from netip.AddrPort, at time.Duration, h *rtp.H
 		c.Malformed.Add(1)
 		return
 	}
-	b, ok := p.accept(b, from, at, h)
-	if !ok {
-		return
+	if st.bridged || !p.latch.steady(from) {
+		var ok bool
+		if b, ok = p.accept(b, from, at, h); !ok {
+			return
+		}
 	}
 	if st.end != nil {
 		st.take(p, b, at, h)

@@ -25,12 +25,21 @@ type Softphone struct {
 // is a SIP URI to call.
 func (l *Lab) SoftphoneAt(port int, user, encryption string, hertz float64, dial string) *Softphone {
 	l.T.Helper()
+	return l.SoftphoneFor(2*time.Second, port, user, encryption, hertz, dial)
+}
+
+// SoftphoneFor is SoftphoneAt with a tone of the given length. Empty encryption means plain RTP.
+func (l *Lab) SoftphoneFor(tone time.Duration, port int, user, encryption string, hertz float64, dial string) *Softphone {
+	l.T.Helper()
+	if encryption != "" {
+		encryption = ";mediaenc=" + encryption
+	}
 	dir := l.file(fmt.Sprintf("%02d-baresip", l.runs.Add(1)))
 	media := freePorts(l.T, 12)
 	for name, text := range map[string]string{
-		"tone.wav": string(wav(hertz, 2*time.Second)),
+		"tone.wav": string(wav(hertz, tone)),
 		"contacts": "",
-		"accounts": fmt.Sprintf("<sip:%s@127.0.0.1:%d;transport=udp>;regint=0;answermode=auto;audio_codecs=PCMU;mediaenc=%s\n", user, port, encryption),
+		"accounts": fmt.Sprintf("<sip:%s@127.0.0.1:%d;transport=udp>;regint=0;answermode=auto;audio_codecs=PCMU%s\n", user, port, encryption),
 		"config": strings.Join([]string{
 			fmt.Sprintf("sip_listen 127.0.0.1:%d", port),
 			"net_interface 127.0.0.1",
@@ -50,7 +59,7 @@ func (l *Lab) SoftphoneAt(port int, user, encryption string, hertz float64, dial
 			l.T.Fatal(err)
 		}
 	}
-	argv := []string{"baresip", "-4", "-s", "-f", dir, "-t", "40"}
+	argv := []string{"baresip", "-4", "-s", "-f", dir, "-t", fmt.Sprint(int(tone.Seconds()) + 38)}
 	if dial != "" {
 		argv = append(argv, "-e", "/dial "+dial)
 	}

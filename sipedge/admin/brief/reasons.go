@@ -25,6 +25,7 @@ var reasons = map[string]string{
 	"over_concurrent": "too many calls at once on its trunk", "overload": "the edge had too much to do", "max_dialogs": "as many calls are up as an edge can remember",
 	"held_calls_full": "too many calls waited for the clock", "emergency_number": "an emergency number is never routed by table", "loop_detected": "the call had been here before",
 	"media_ports": "no media ports were left", "sdp_refused": "its SDP was refused", "test_line": "a test line was called", "test_lines_full": "too many calls to test lines are up",
+	"replaces":       "it replaces a call at that gateway",
 	"internal_error": "a bug of the edge", "draining": "the edge was stopping", "table_not_loaded": "the edge had no numbers yet", "not_in_fleet": "the fleet did not count on this edge",
 }
 
