@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
@@ -16,75 +17,127 @@ import (
 // revision that follows the one in force, and has it proposed.
 type operations struct{ *proposer }
 
-// Begins adds a cutover to the schedule as it is given. One that is live already and has
-// no step ahead takes the given steps behind its own. None given is a revision that
-// changes no answer: every edge agrees to wait for somebody's word.
-func (o *operations) Begins(ctx context.Context, who string, c cutover.Cutover, list cutover.List) (*Change, error) {
-	return o.change(ctx, who, "arm "+string(c.ID), func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
-		next := after(prev)
-		if was := next.Cutover(c.ID); was != nil {
-			if was.List != c.List || o.maybePassed(was, o.opts.Clock.Now().Latest) < len(was.Turns) {
-				return nil, nil, fmt.Errorf("cutover %s is live already; move it, or cancel it first", c.ID)
-			}
-			was.Turns = append(slices.Clone(was.Turns), c.Turns...)
-			return next, nil, nil
+// Edit is one change to the schedule. Apply combines any number of them into one revision.
+type Edit struct {
+	note string
+	list *cutover.List // of a cutover that may begin
+	// apply changes next, which it owns except for the Turns. Steps up to now may have passed.
+	apply func(next *cutover.Revision, now time.Time) error
+}
+
+// Apply proposes one revision with the given ID that carries all edits, and waits for the outcome.
+// Either all of them take effect or none. A caller that stores the ID first can find the outcome
+// after a crash. Concurrent calls, on any edge, wait for their turn until ctx is done.
+func (o *operations) Apply(ctx context.Context, id cutover.RevisionID, who string, edits ...Edit) (*Change, error) {
+	notes := make([]string, len(edits))
+	var lists []cutover.List
+	for i, e := range edits {
+		if notes[i] = e.note; e.list != nil {
+			lists = append(lists, *e.list)
 		}
-		next.Schedule = append(next.Schedule, c)
-		slices.SortFunc(next.Schedule, byID)
-		return next, []cutover.List{list}, nil
+	}
+	return o.change(ctx, id, who, strings.Join(slices.Compact(notes), ", "), func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
+		next, now := after(prev), o.opts.Clock.Now().Latest
+		for _, e := range edits {
+			if err := e.apply(next, now); err != nil {
+				return nil, nil, err
+			}
+		}
+		return next, slices.Clip(lists), nil
 	})
 }
 
-// Turn gives a live cutover another step ahead, in place of the one that is
-// there: to that authority at that instant, the zero time being as soon as the
-// fleet can.
-func (o *operations) Turn(ctx context.Context, who, what string, id cutover.ID, to routing.RoutingAuthority, at time.Time) (*Change, error) {
-	return o.edit(ctx, who, what, id, func(c *cutover.Cutover, now time.Time) error {
-		behind := c.Turns[:o.maybePassed(c, now)]
-		holder := c.First
-		if n := len(behind); n > 0 {
-			holder = behind[n-1].Authority
+// ArmEdit adds a cutover to the schedule. If it is already live and has no step ahead, the given
+// steps are appended to its own. A cutover without steps changes no routing until TurnEdit adds one.
+func ArmEdit(c cutover.Cutover, list cutover.List) Edit {
+	return Edit{"arm " + string(c.ID), &list, func(next *cutover.Revision, now time.Time) error {
+		was := next.Cutover(c.ID)
+		switch {
+		case was == nil:
+			next.Schedule = append(next.Schedule, c)
+			slices.SortFunc(next.Schedule, byID)
+		case was.List != c.List || maybePassed(was, now) < len(was.Turns):
+			return fmt.Errorf("cutover %s is live already; move it, or cancel it first", c.ID)
+		default:
+			was.Turns = append(slices.Clone(was.Turns), c.Turns...)
 		}
-		if holder == to {
+		return nil
+	}}
+}
+
+// TurnEdit replaces the future step of a live cutover with one to the given authority. The zero
+// time means as soon as the fleet can. what names the action in the journal.
+func TurnEdit(what string, id cutover.ID, to routing.RoutingAuthority, at time.Time) Edit {
+	return liveEdit(what, id, func(c *cutover.Cutover, now time.Time) error {
+		if c.Turns = c.Turns[:maybePassed(c, now)]; c.Final() == to {
 			return fmt.Errorf("cutover %s: %s holds the numbers already", id, to)
 		}
-		c.Turns = append(slices.Clone(behind), routing.Turn{At: at, Authority: to})
+		c.Turns = append(c.Turns, routing.Turn{At: at, Authority: to})
 		return nil
 	})
 }
 
-// Cancel takes back every step that still lies ahead: authority stays with
-// whoever has it.
-func (o *operations) Cancel(ctx context.Context, who string, id cutover.ID) (*Change, error) {
-	return o.edit(ctx, who, "cancel", id, func(c *cutover.Cutover, now time.Time) error {
-		ahead := c.Turns[o.maybePassed(c, now):]
-		if len(ahead) == 0 {
+// CancelEdit removes the future steps of a live cutover, so that authority stays where it is.
+func CancelEdit(id cutover.ID) Edit {
+	return liveEdit("cancel", id, func(c *cutover.Cutover, now time.Time) error {
+		passed := maybePassed(c, now)
+		if passed == len(c.Turns) {
 			return fmt.Errorf("cutover %s has no step ahead; to take back one that has happened, roll it back", id)
 		}
-		c.Turns = c.Turns[:len(c.Turns)-len(ahead)]
+		c.Turns = c.Turns[:passed]
 		return nil
 	})
 }
 
-// edit changes one live cutover.
-func (o *operations) edit(ctx context.Context, who, what string, id cutover.ID, edit func(*cutover.Cutover, time.Time) error) (*Change, error) {
-	return o.change(ctx, who, what+" "+string(id), func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
-		next := after(prev)
+// SettleEdit drops live cutovers whose authority is in the number records.
+func SettleEdit(ids ...cutover.ID) Edit {
+	return Edit{note: "settle", apply: func(next *cutover.Revision, _ time.Time) error {
+		live := len(next.Schedule)
+		if next.Schedule = slices.DeleteFunc(next.Schedule, func(c cutover.Cutover) bool { return slices.Contains(ids, c.ID) }); len(next.Schedule) == live {
+			return fmt.Errorf("none of the cutovers %v is live", ids)
+		}
+		return nil
+	}}
+}
+
+// liveEdit changes one live cutover, whose Turns edit may modify.
+func liveEdit(what string, id cutover.ID, edit func(*cutover.Cutover, time.Time) error) Edit {
+	return Edit{note: what + " " + string(id), apply: func(next *cutover.Revision, now time.Time) error {
 		c := next.Cutover(id)
 		if c == nil {
-			return nil, nil, fmt.Errorf("there is no live cutover %s; cutoverctl cutovers lists them", id)
+			return fmt.Errorf("there is no live cutover %s; cutoverctl cutovers lists them", id)
 		}
 		c.Turns = slices.Clone(c.Turns)
-		if err := edit(c, o.opts.Clock.Now().Latest); err != nil {
-			return nil, nil, err
-		}
-		return next, nil, nil
-	})
+		return edit(c, now)
+	}}
+}
+
+// Begins applies ArmEdit.
+func (o *operations) Begins(ctx context.Context, who string, c cutover.Cutover, list cutover.List) (*Change, error) {
+	return o.Apply(ctx, namedIn(ctx), who, ArmEdit(c, list))
+}
+
+// Turn applies TurnEdit.
+func (o *operations) Turn(ctx context.Context, who, what string, id cutover.ID, to routing.RoutingAuthority, at time.Time) (*Change, error) {
+	return o.Apply(ctx, namedIn(ctx), who, TurnEdit(what, id, to, at))
+}
+
+// Cancel applies CancelEdit.
+func (o *operations) Cancel(ctx context.Context, who string, id cutover.ID) (*Change, error) {
+	return o.Apply(ctx, namedIn(ctx), who, CancelEdit(id))
+}
+
+// Settle applies SettleEdit.
+func (o *operations) Settle(ctx context.Context, who string, ids ...cutover.ID) (*Change, error) {
+	return o.Apply(ctx, namedIn(ctx), who, SettleEdit(ids...))
+}
+
+// edit applies liveEdit.
+func (o *operations) edit(ctx context.Context, who, what string, id cutover.ID, edit func(*cutover.Cutover, time.Time) error) (*Change, error) {
+	return o.Apply(ctx, namedIn(ctx), who, liveEdit(what, id, edit))
 }
 
 // maybePassed counts the steps whose instant may have come already; these are never changed.
-func (o *operations) maybePassed(c *cutover.Cutover, now time.Time) int { return maybePassed(c, now) }
-
 func maybePassed(c *cutover.Cutover, now time.Time) int {
 	n := 0
 	for n < len(c.Turns) && !c.Turns[n].At.After(now) {
@@ -160,21 +213,9 @@ func (o *operations) Remove(ctx context.Context, who string) (*Change, error) {
 	if s.Committed == nil || !slices.ContainsFunc(s.Committed.Members, gone) {
 		return nil, nil
 	}
-	return o.change(ctx, who, "remove", func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
+	return o.change(ctx, namedIn(ctx), who, "remove", func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
 		next := after(prev)
 		next.Members = slices.DeleteFunc(slices.Clone(prev.Members), gone)
-		return next, nil, nil
-	})
-}
-
-// Settle drops live cutovers whose authority is in the number records.
-func (o *operations) Settle(ctx context.Context, who string, ids ...cutover.ID) (*Change, error) {
-	return o.change(ctx, who, "settle", func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error) {
-		next := after(prev)
-		next.Schedule = slices.DeleteFunc(next.Schedule, func(c cutover.Cutover) bool { return slices.Contains(ids, c.ID) })
-		if len(next.Schedule) == len(prev.Schedule) {
-			return nil, nil, fmt.Errorf("none of the cutovers %v is live", ids)
-		}
 		return next, nil, nil
 	})
 }

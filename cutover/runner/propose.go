@@ -78,49 +78,72 @@ func (e *UnconfirmedError) Unwrap() error { return e.Err }
 type edit func(prev *cutover.Revision) (*cutover.Revision, []cutover.List, error)
 
 // proposer puts revisions before the fleet and waits for its answer.
-type proposer struct{ *state }
+type proposer struct {
+	*state
+	// turn queues this edge's proposals in the order of their arrival. The fleet decides on one
+	// revision at a time, so only the head of the queue competes with other edges.
+	turn chan struct{}
+}
 
-func newProposer(s *state) *proposer { return &proposer{s} }
+func newProposer(s *state) *proposer { return &proposer{s, make(chan struct{}, 1)} }
 
 type nameKey struct{}
 
-// Named says which id the next revision asked for with this context is to have:
-// whoever writes it down beforehand can find out afterwards what became of it.
-// Every change needs a name of its own.
+// Named sets the ID of the revision that Begins, Turn, Cancel or Settle proposes with the returned
+// context. New code passes the ID to Apply instead.
 func Named(ctx context.Context, id cutover.RevisionID) context.Context {
 	return context.WithValue(ctx, nameKey{}, id)
 }
 
-// change puts an edit before the fleet, again when another change came first,
-// and waits until it is armed or over. ctx bounds the wait.
-func (p *proposer) change(ctx context.Context, who, note string, e edit) (*Change, error) {
+// namedIn returns the ID that Named put into ctx, or a new one.
+func namedIn(ctx context.Context) cutover.RevisionID {
+	if id, ok := ctx.Value(nameKey{}).(cutover.RevisionID); ok {
+		return id
+	}
+	return NewRevisionID()
+}
+
+// change proposes the result of e as revision id, starts over if another revision comes first, and
+// waits until it is armed or aborted. ctx bounds the wait.
+func (p *proposer) change(ctx context.Context, id cutover.RevisionID, who, note string, e edit) (*Change, error) {
+	asked, made, err := p.propose(ctx, id, who, note, e)
+	if err != nil {
+		return nil, err
+	}
+	p.poke()
+	return p.outcome(ctx, asked, made)
+}
+
+// propose waits for its turn and makes the revision the pending one.
+func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note string, e edit) (asked ledger.Proposal, made ledger.Proposed, err error) {
+	select {
+	case p.turn <- struct{}{}:
+		defer func() { <-p.turn }()
+	case <-ctx.Done():
+		return asked, made, errors.New("timed out behind earlier changes that are still waiting for the fleet; see cutoverctl store")
+	}
 	for {
 		s, err := p.ready(ctx)
 		if err != nil {
-			return nil, err
+			return asked, made, err
 		}
 		next, lists, err := e(s.Committed)
 		if err != nil {
-			return nil, err
+			return asked, made, err
 		}
-		if id, ok := ctx.Value(nameKey{}).(cutover.RevisionID); ok {
-			next.ID = id // a try that was refused has left nothing of it
-		}
-		asked := ledger.Proposal{Generation: s.Generation, Previous: s.Committed, Revision: next, Lists: append(lists, p.storage.listsOf(next)...), Who: who, Note: note}
-		made, err := p.opts.Chain.Propose(ctx, asked)
+		next.ID = id // a refused attempt leaves no trace of it
+		asked = ledger.Proposal{Generation: s.Generation, Previous: s.Committed, Revision: next, Lists: append(lists, p.storage.listsOf(next)...), Who: who, Note: note}
+		made, err = p.opts.Chain.Propose(ctx, asked)
 		var stale *ledger.StaleError
 		var pending *ledger.PendingError
 		var away *feed.AwayError
 		switch {
 		case errors.As(err, &stale), errors.As(err, &pending):
-			continue // another came first: once more, from what holds now
+			continue // another edge came first
 		case errors.As(err, &away), ctx.Err() != nil:
-			return nil, &UnconfirmedError{next.ID, err} // only the reply may be lost
-		case err != nil:
-			return nil, err
+			return asked, made, &UnconfirmedError{id, err} // only the reply may be lost
 		}
-		p.poke()
-		return p.outcome(ctx, asked, made)
+		return asked, made, err
 	}
 }
 
@@ -142,7 +165,11 @@ func (p *proposer) ready(ctx context.Context) (ledger.Status, error) {
 		default:
 			return s, nil
 		}
-		if sleep(ctx, p.opts.Poll) != nil {
+		wait := p.opts.Poll
+		if s.Recovered && s.Pending != nil {
+			wait = busy
+		}
+		if sleep(ctx, wait) != nil {
 			return s, err
 		}
 	}
