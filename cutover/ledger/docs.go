@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -76,6 +77,9 @@ type Change struct {
 	Bytes     []byte // at most MaxDocument; nil deletes
 	Operation string // repeated by who lost the answer, and then answered alike; "" for none
 	Note      Note   // goes into the journal with it; a zero Note does not
+	// Unindexed keeps a put out of the index and the change feed. It suits frequent writes
+	// that no reader waits for, such as lease renewals.
+	Unindexed bool
 }
 
 // Write puts or deletes a document if it is what the writer expects, and returns
@@ -91,6 +95,8 @@ func (d *Documents) Write(ctx context.Context, c Change) (uint64, error) {
 	verb := "put"
 	if c.Bytes == nil {
 		verb = "delete"
+	} else if c.Unindexed {
+		verb = "put_unindexed"
 	}
 	note, err := c.Note.args()
 	if err != nil {
@@ -126,32 +132,11 @@ func (d *Documents) Read(ctx context.Context, id string) (Document, bool, error)
 // All reads every document, in no order. One that is written meanwhile is there
 // as before or as after; none is there twice.
 func (d *Documents) All(ctx context.Context) ([]Document, error) {
-	var all []Document
-	seen := map[string]bool{}
-	for cursor := "0"; ; {
-		a, _, err := d.ledger.run(ctx, request{step: docStep, key: d.ledger.keys.docs(d.kind), args: []any{"list", cursor, 100}})
-		if err != nil {
-			return nil, err
-		}
-		page, err := a.pairs("page")
-		if err != nil {
-			return nil, fmt.Errorf("ledger: %s: %w", d.kind, err)
-		}
-		for _, p := range page {
-			revision, text, ok := strings.Cut(p[1], "\n")
-			n, err := strconv.ParseUint(revision, 10, 64)
-			if !ok || err != nil {
-				return nil, fmt.Errorf("ledger: %s: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is no document", p[0])})
-			}
-			if !seen[p[0]] {
-				seen[p[0]] = true
-				all = append(all, Document{p[0], n, []byte(text)})
-			}
-		}
-		if cursor = a.text["cursor"]; cursor == "0" {
-			return all, nil
-		}
+	all, err := d.Scan(ctx)
+	if i := slices.IndexFunc(all, func(doc Document) bool { return doc.Revision == 0 }); i >= 0 {
+		return nil, fmt.Errorf("ledger: %s: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is no document", all[i].ID)})
 	}
+	return all, err
 }
 
 func checkID(id, operation string) error {
