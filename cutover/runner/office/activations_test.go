@@ -77,7 +77,7 @@ func TestAnArmedCutoverHasOtherNumbers(t *testing.T) {
 	theirs.Set(o)
 	for range 2 {
 		p, err := h.ImportOrder(t.Context(), anna, admin.OrderImport{From: "telnyx:77"})
-		if err != nil || !strings.Contains(p.Order.CarrierOrder.Problem, "cancel it with cutoverctl cancel o-1, and take the new list over") {
+		if err != nil || !strings.Contains(p.Order.CarrierOrder.Problem, "cancel it with cutoverctl cancel o-1, and import the new list") {
 			t.Fatalf("%+v %v", p.Order.CarrierOrder, err)
 		}
 	}
@@ -154,7 +154,10 @@ func TestAnActivationOutlivesItsEdge(t *testing.T) {
 	}
 	o.Status, o.Updated = "ported", time.Now()
 	theirs.Set(o)
-	h.until("the port to be over", func() bool { a, err := h.activations.read(t.Context(), "o-1"); return err == nil && a.Value.Over != "" })
+	h.until("the port to be over", func() bool {
+		a, err := h.db.activations.read(t.Context(), "o-1")
+		return err == nil && a.Value.Over != ""
+	})
 	running.Lock()
 	defer running.Unlock()
 	if len(crashed) < 8 || asked() != 1 || len(h.pages()) > 0 || h.order().PortingState != routing.Ported {

@@ -2,166 +2,134 @@ package office
 
 import (
 	"cmp"
-	"fmt"
+	"context"
 	"net/http"
-	"net/url"
-	"slices"
-	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
-	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
+	"github.com/speakops/sipedge/cutover/internal/carriersync"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
+	"github.com/speakops/sipedge/cutover/internal/portouts"
+	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/cutover/portout"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-// Carrier is how port orders are fetched from one carrier.
-type Carrier struct {
-	Name     string // as people write it before an order's number: telnyx:ORDER
-	Kind     string // which API it speaks (Name)
-	URL      string // of its API (the kind's)
-	Account  string // part of its paths, where the kind has one
-	User     string // with Password: HTTP basic authentication
-	Password string
-	Token    string            // instead of these
-	Provider string            // what its orders have as gaining_provider (Name)
-	Portal   string            // an order's page in its portal, with {id} for the order's number (none)
-	Zone     string            // of its dates (the kind's)
-	States   map[string]string // its own words for the state of an order, beside those that the kind has
+// CarrierHooks serves carriers' webhooks at POST /v1/carriers/{name}/webhook, and nothing else.
+func (f Office) CarrierHooks() http.Handler { return f.carriers.Webhooks() }
 
-	// Of kind other: where an order is, with {id} for its number, and where the answer has
-	// its status, numbers, date, reason, updated, losing and customer.
-	Path   string
-	Fields map[string]string
-
-	// Webhooks are taken with a key alone.
-	HookKey, HookUser, HookURL string
-}
-
-// carrierSource is one carrier that can be asked.
-type carrierSource struct {
-	*fetch.Client
-	provider routing.ProviderID
-	portal   string
-	seal     carrier.Seal
-}
-
-// pageOf is the address of an order in the carrier's portal, "" when none is configured.
-func (c *carrierSource) pageOf(id string) string {
-	return strings.ReplaceAll(c.portal, "{id}", url.QueryEscape(id))
-}
-
-func openCarrier(c Carrier) (*carrierSource, error) {
-	kind := cmp.Or(c.Kind, c.Name)
-	if !slices.Contains(carrier.Kinds(), kind) {
-		return nil, fmt.Errorf("carrier %s: the API of %q is not known; known are %s", c.Name, kind, strings.Join(carrier.Kinds(), ", "))
-	}
-	api, zone := carrier.Place(kind)
-	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, api), User: c.User, Password: c.Password, Token: c.Token}
-	var err error
-	if a.Zone, err = time.LoadLocation(cmp.Or(c.Zone, zone)); err != nil {
-		return nil, fmt.Errorf("carrier %s: %w", c.Name, err)
-	}
-	a.States = map[string]carrier.State{}
-	for word, state := range c.States {
-		if !slices.Contains(carrier.States, carrier.State(state)) {
-			return nil, fmt.Errorf("carrier %s: %s is no state of a port order", c.Name, state)
-		}
-		a.States[word] = carrier.State(state)
-	}
-	a.Fields = carrier.Fields{Status: c.Fields["status"], Numbers: c.Fields["numbers"], Date: c.Fields["date"], Reason: c.Fields["reason"],
-		Updated: c.Fields["updated"], Losing: c.Fields["losing"], Customer: c.Fields["customer"]}
-	client, err := fetch.New(a)
+// ImportOrder implements admin.CarrierDesk.
+func (f Office) ImportOrder(ctx context.Context, by admin.Person, in admin.OrderImport) (admin.Planned, error) {
+	planned := admin.Planned{DryRun: in.DryRun, Lint: admin.Lint{Findings: []admin.Finding{}}}
+	im, err := f.carriers.Fetch(ctx, by.Name, carriersync.ImportRequest{From: in.From, Order: in.Order, Customer: in.Customer, LosingProvider: in.LosingProvider,
+		AddNumbers: in.AddNumbers, TakeNumbers: in.TakeNumbers})
 	if err != nil {
-		return nil, fmt.Errorf("carrier %s: %w", c.Name, err)
+		return planned, problem(err)
 	}
-	return &carrierSource{client, routing.ProviderID(cmp.Or(c.Provider, c.Name)), c.Portal, carrier.Seal{Kind: kind, Key: c.HookKey, User: c.HookUser, URL: c.HookURL}}, nil
+	if in.DryRun {
+		preview := f.carriers.Preview(im)
+		planned.Order = new(orderView(&preview.Order))
+		if planned.Order.CarrierOrder = linkView(docstore.Doc[carriersync.Link]{Value: preview.Link}); preview.Plan != nil {
+			err = f.addCutover(ctx, &planned, orders.Order{Value: orders.OrderData{Order: preview.Order}}, orders.Plan{Value: orders.PlanData{Plan: *preview.Plan}}, func(x order.Finding) bool {
+				return x.Name == "state_contradicts" && x.Where == cmp.Or(preview.Initial.String(), "(none)") // the records follow once it is stored
+			})
+		}
+		return planned, problem(err)
+	}
+	id, err := f.carriers.Store(ctx, im)
+	if err != nil {
+		return planned, problem(err)
+	}
+	view, err := f.Order(ctx, id)
+	if err != nil {
+		return planned, err
+	}
+	view.Document, planned.Order = nil, &view
+	o, p, err := f.orders.GetCutover(ctx, string(carrier.CutoverOf(order.ID(id))))
+	if err == nil {
+		err = f.addCutover(ctx, &planned, o, p, nil)
+	} else if orders.HasCode(err, orders.UnknownCutover) { // there is no FOC date yet
+		err = nil
+	}
+	return planned, problem(err)
 }
 
-// carriedDoc is an order that follows a carrier's, by the name that it has here.
-type carriedDoc struct {
-	Carrier string        `json:"carrier"`
-	ID      string        `json:"id"`
-	Key     string        `json:"support_key,omitempty"`
-	Page    string        `json:"page,omitempty"` // in the carrier's portal
-	Parent  string        `json:"parent,omitempty"`
-	Status  string        `json:"status,omitempty"`
-	State   carrier.State `json:"state,omitempty"`
-	Created time.Time     `json:"created,omitzero"` // as Updated
-	Updated time.Time     `json:"updated,omitzero"` // by the carrier's clock
-	Fetched time.Time     `json:"fetched,omitzero"` // store time
-	Tried   time.Time     `json:"tried,omitzero"`   // when the carrier was last asked
-	Rung    time.Time     `json:"rung,omitzero"`    // when its last webhook came
-	Asking  time.Time     `json:"asking,omitzero"`  // since when an edge asks the carrier
-	Problem string        `json:"problem,omitempty"`
-	By      string        `json:"by"` // who took it over
-	// Plan is the revision of the cutover that was made of the carrier's date; when people
-	// edit it, it is theirs.
-	Plan uint64 `json:"plan,omitempty"`
-	// Commented is when the comments of its port desk were last read.
-	Commented time.Time `json:"commented,omitzero"`
-	// Group are the carrier's orders with the same Parent, as it had them at Grouped.
-	Group   []string  `json:"group,omitempty"`
-	Grouped time.Time `json:"grouped,omitzero"`
-}
-
-func shownCarried(p document[carriedDoc]) *admin.CarrierOrder {
-	if !p.there() {
+func linkView(doc docstore.Doc[carriersync.Link]) *admin.CarrierOrder {
+	if !doc.Exists() {
 		return nil
 	}
-	v := &p.Value
-	out := &admin.CarrierOrder{Carrier: v.Carrier, ID: v.ID, SupportKey: v.Key, Parent: v.Parent, Status: v.Status, Problem: v.Problem}
-	if !v.Fetched.IsZero() {
-		out.Fetched = &v.Fetched
+	l := &doc.Value
+	return &admin.CarrierOrder{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, Parent: l.Parent, Status: l.Status, Problem: l.Problem, Fetched: optional(l.Fetched)}
+}
+
+// Activate implements admin.ActivationDesk.
+func (f Office) Activate(ctx context.Context, by admin.Person, id string, in admin.Activating) (admin.Activation, error) {
+	doc, err := f.carriers.Activate(ctx, by.Name, id, in.At)
+	if err != nil {
+		return admin.Activation{}, problem(err)
 	}
-	return out
+	a := &doc.Value
+	return admin.Activation{Cutover: id, Carrier: a.Carrier, Order: a.ID, At: a.At, Trouble: a.Trouble, Says: a.Says(), Asked: optional(a.Asked), Proven: optional(a.Proven)}, nil
 }
 
-// carrierService takes over port orders from carriers, and lets orders follow them.
-type carrierService struct {
-	*edge
-	linter  *linter
-	views   *cutoverViews
-	service *orderService
-	proof   *evidenceService
-	leaving *portOutService
-	poll    time.Duration
-	rung    chan string  // orders whose carrier has rung at this edge
-	asking  atomic.Int32 // questions of carriers that wait here for an answer
-	sources atomic.Pointer[map[string]*carrierSource]
+// processes describes how each type of number is ported.
+var processes = map[routing.NumberType]string{
+	routing.Local:    "local number portability: the losing provider confirms an FOC date",
+	routing.Mobile:   "wireless number portability: account number and transfer PIN, often within hours",
+	routing.TollFree: "change of the responsible organization (RespOrg) in the toll-free registry",
 }
 
-// SetCarriers asks these carriers from now on; when one cannot be asked, the old ones stay.
-func (s *carrierService) SetCarriers(all []Carrier) error {
-	next := map[string]*carrierSource{}
-	for _, c := range all {
-		source, err := openCarrier(c)
-		if err != nil {
-			return err
+// Portability implements admin.PortabilityDesk.
+func (f Office) Portability(ctx context.Context, in admin.PortabilityCheck) (admin.Portability, error) {
+	numbers, err := orders.ParseNumbers(in.Numbers)
+	if err != nil {
+		return admin.Portability{}, problem(err)
+	}
+	results, err := f.carriers.CheckPortability(ctx, in.Carrier, numbers)
+	views := make([]admin.PortableNumber, len(results))
+	for i, p := range results {
+		view := admin.PortableNumber{PublicNumber: p.Number.String(), Carrier: p.Carrier, Portable: "yes", ServedBy: p.Serves,
+			NumberType: p.Type.String(), Process: processes[p.Type], Blocks: p.Conflicts, Brings: p.Brings(), OnDemand: p.Fast, Days: p.Days}
+		if !p.Known || !p.Yes {
+			view.Portable, view.Blocks = "unknown", append([]string{cmp.Or(p.Why, p.Carrier+" gave no reason")}, p.Conflicts...)
 		}
-		next[c.Name] = source
-	}
-	if was := s.sources.Swap(&next); was != nil {
-		for _, source := range *was {
-			source.Close()
+		if p.Known && !p.Yes {
+			view.Portable, view.Brings = "no", nil
 		}
+		views[i] = view
 	}
-	return nil
+	return admin.Portability{Numbers: views}, problem(err)
 }
 
-// source finds a configured carrier.
-func (s *carrierService) source(name string) (*carrierSource, error) {
-	all := *s.sources.Load()
-	if source := all[name]; source != nil {
-		return source, nil
+// AskPortOut implements admin.PortOutDesk.
+func (f Office) AskPortOut(ctx context.Context, by admin.Person, id string, in admin.PortOutRequest) (admin.Order, error) {
+	return f.orderAfter(ctx, id, f.portOuts.Enter(ctx, by.Name, id, portouts.Entry{Carrier: in.Carrier, ID: in.Request, SupportKey: in.SupportKey,
+		Numbers: in.Numbers, GainingProvider: in.GainingProvider, Received: in.Received, Until: in.Until}))
+}
+
+// RefusePortOut implements admin.PortOutDesk.
+func (f Office) RefusePortOut(ctx context.Context, by admin.Person, id string, in admin.RefusingPortOut) (admin.Order, error) {
+	return f.orderAfter(ctx, id, f.portOuts.Refuse(ctx, person(by), id, portout.Reason(in.Reason), in.Text, in.Told))
+}
+
+// ReleasePortOut implements admin.PortOutDesk.
+func (f Office) ReleasePortOut(ctx context.Context, by admin.Person, id string, in admin.ReleasingPortOut) (admin.Order, error) {
+	return f.orderAfter(ctx, id, f.portOuts.Release(ctx, person(by), id, in.Text, in.Told))
+}
+
+func portOutView(doc portouts.Request, now time.Time) *admin.PortOut {
+	if !doc.Exists() {
+		return nil
 	}
-	known := make([]string, 0, len(all))
-	for name := range all {
-		known = append(known, name)
+	r := &doc.Value
+	view := &admin.PortOut{Carrier: r.Carrier, Request: r.ID, SupportKey: r.Key, Received: r.Received, Until: r.Until.UTC, State: string(r.StateAt(now)), Failed: r.Failed,
+		Says: portouts.Summary(doc.ID, r, now)}
+	if a := r.Answer; a != nil {
+		view.By, view.At, view.Reason = a.By.Name, new(a.At), string(a.Reason)
+	} else if p := r.Proposed; p != nil {
+		view.By, view.At = p.By.Name, new(p.At)
 	}
-	if slices.Sort(known); len(known) == 0 {
-		return nil, admin.NewProblem(http.StatusNotFound, "no_carrier", "no carrier is configured; write carriers.accounts, as cutoverctl manual carriers shows")
-	}
-	return nil, admin.NewProblem(http.StatusNotFound, "no_carrier", "no carrier is called %.60q; configured are %s", name, strings.Join(known, ", "))
+	return view
 }

@@ -4,42 +4,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
-
-// An edge that stops between writing a carrier's word and telling the checklist leaves the two
-// apart; the word then counts as unheard. What people have said, or ticked, stays.
-func TestACarriersWordThatTheChecklistMissed(t *testing.T) {
-	for _, c := range []struct {
-		name  string
-		by    string
-		state order.ServiceState
-		task  order.TaskState
-		again bool
-	}{
-		{"the checklist missed it", "telnyx", "confirmed", order.Open, true},
-		{"the checklist has nothing", "telnyx", "confirmed", "", true},
-		{"the checklist has it", "telnyx", "confirmed", order.Done, false},
-		{"a person has ticked it", "telnyx", "ordered", order.Done, false},
-		{"nothing is done yet", "telnyx", "ordered", "", false},
-		{"a person has said it", "anna", "confirmed", order.Open, false},
-	} {
-		d := order.Details{Services: []order.Service{{Service: "messaging", State: c.state, Detail: "ported", By: c.by}}}
-		port := &carrier.Port{Carrier: "telnyx", Services: []order.Service{{Service: "messaging", State: c.state, Detail: "ported"}}}
-		if more := unheard(&d, &order.Checklist{Messaging: c.task}, port, nil); (len(more.Services) == 1) != c.again {
-			t.Errorf("%s: %+v", c.name, more.Services)
-		}
-	}
-}
 
 // Comments of a port desk come once, and a service goes as its carrier says until a person
 // has said something of it.
 func TestWhatACarrierSaysBesideAnOrder(t *testing.T) {
 	h := newFixture(t)
 	h.writes(time.Hour)
-	h.poll = 50 * time.Millisecond
+	h.o.CarrierPoll = 50 * time.Millisecond
+	h.reopen()
 	theirs := h.follows("telnyx")
 	o := ported("submitted", time.Time{})
 	o.Comments, o.Texts = []string{"the PIN is checked"}, "pending"

@@ -2,7 +2,6 @@ package office
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -13,7 +12,9 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
-	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
+	"github.com/speakops/sipedge/cutover/internal/carriersync"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/integration/carriersim"
@@ -49,41 +50,19 @@ func TestAnImportedOrderHasItsLink(t *testing.T) {
 	imports(portal, link)
 }
 
-// Pauses double up to a bound, Retry-After only lengthens one, and any answer starts them anew.
-func TestPollsBackOff(t *testing.T) {
-	busy, pauses := &fetch.LaterError{}, carrierPauses{}
-	now := time.Date(2026, 3, 3, 16, 0, 0, 0, time.UTC)
-	for i, c := range []struct {
-		err     error
-		seconds float64
-	}{
-		{busy, 10}, {busy, 20}, {busy, 40}, {busy, 80}, {busy, 160}, {busy, 320}, {busy, 600}, {busy, 600},
-		{nil, 0}, {&fetch.LaterError{After: time.Hour}, 3600}, {&fetch.LaterError{After: time.Second}, 20},
-		{errors.New("no such order"), 0}, {busy, 10},
-	} {
-		answered := pauses.answered("telnyx", c.err, now)
-		pauses.answered("sinch", nil, now)
-		got := max(0, pauses["telnyx"].until.Sub(now))
-		if got.Seconds() != c.seconds || answered != (c.seconds == 0) {
-			t.Errorf("poll %d: answered %t, a pause of %s, want %v s", i, answered, got, c.seconds)
-		}
-		now = now.Add(got)
-	}
-}
-
 // resting keeps the order that a carrier's becomes, without telling it the carrier's state.
-func (h *fixture) resting(kind, id string) document[carriedDoc] {
+func (h *fixture) resting(kind, id string) docstore.Doc[carriersync.Link] {
 	h.t.Helper()
 	ctx, name := h.t.Context(), carrier.OrderName(kind, id)
-	port, err := (*h.sources.Load())[kind].Port(ctx, id)
+	port, err := h.account(kind).Port(ctx, id)
 	h.must(err)
-	p, err := h.orders.read(ctx, name)
+	p, err := h.db.orders.read(ctx, name)
 	h.must(err)
-	_, err = h.orders.write(ctx, p, orderDoc{Order: port.Order(carrier.Known{ID: order.ID(name), Losing: "north", Gaining: "new", Customer: "cust-1"})}, ledger.Note{})
+	_, err = h.db.orders.write(ctx, p, orders.OrderData{Order: port.Order(carrier.Known{ID: order.ID(name), Losing: "north", Gaining: "new", Customer: "cust-1"})}, ledger.Note{})
 	h.must(err)
-	link, err := h.carried.read(ctx, name)
+	link, err := h.db.links.read(ctx, name)
 	h.must(err)
-	link, err = h.carried.write(ctx, link, carriedDoc{Carrier: kind, ID: id, By: "anna"}, ledger.Note{})
+	link, err = h.db.links.write(ctx, link, carriersync.Link{Carrier: kind, ID: id, By: "anna"}, ledger.Note{})
 	h.must(err)
 	return link
 }
@@ -105,16 +84,15 @@ func TestPollsWaitForRetryAfter(t *testing.T) {
 		theirs.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
-	h.must(h.SetCarriers([]Carrier{{Name: "telnyx", URL: server.URL, Token: "secret"}}))
-	p, before := newPoller(h.carrierService), theirs.Asked()
+	h.o.Carriers, h.o.CarrierPoll = []Carrier{{Name: "telnyx", URL: server.URL, Token: "secret"}}, 24*time.Hour
+	h.reopen()
+	p, before := h.carriers.NewPoller(), theirs.Asked()
 	for _, c := range []struct {
 		passed        time.Duration
 		orders, lists int // requests so far
 	}{{0, 1, 0}, {30 * time.Minute, 1, 0}, {31 * time.Minute, 3, 1}} {
-		was := p.pauses["telnyx"]
-		p.pauses["telnyx"] = carrierPause{was.length, was.until.Add(-c.passed)}
-		h.must(h.carrierService.note(t.Context(), "telnyx-77", func(v *carriedDoc) { v.Asking = v.Asking.Add(-c.passed) }))
-		p.round(t.Context())
+		h.skew.Add(int64(c.passed))
+		h.must(p.Poll(t.Context(), &docstore.Pass{}))
 		if orders, lists := theirs.Asked()-before, theirs.Listed(); orders != c.orders || lists != c.lists {
 			t.Fatalf("%s later: %d requests for orders and %d for port-outs, want %d and %d", c.passed, orders, lists, c.orders, c.lists)
 		}
@@ -144,7 +122,7 @@ func TestAnswersDoubledAndShuffled(t *testing.T) {
 				}
 				o.Status, o.Updated = word, began.Add(time.Duration(i)*time.Second)
 				theirs.Set(o)
-				port, err := (*h.sources.Load())[c.kind].Port(t.Context(), o.ID)
+				port, err := h.account(c.kind).Port(t.Context(), o.ID)
 				h.must(err)
 				answers, want = append(answers, port), append(want, cmp.Or(state, word))
 			}
@@ -152,7 +130,7 @@ func TestAnswersDoubledAndShuffled(t *testing.T) {
 			var came []int
 			for _, n := range rand.New(rand.NewPCG(seed, 0)).Perm(2 * len(answers)) {
 				came = append(came, n/2)
-				h.must(h.carrierService.follow(t.Context(), link, answers[n/2], began.Add(time.Duration(n)*time.Second)))
+				h.must(h.carriers.Apply(t.Context(), link.ID, answers[n/2], began.Add(time.Duration(n)*time.Second)))
 				got, err := h.Order(t.Context(), link.ID)
 				h.must(err)
 				if i := slices.Max(came); got.PortingState != want[i] || got.CarrierOrder.Status != answers[i].Status || got.CarrierOrder.Problem != "" {

@@ -5,35 +5,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
-
-func TestSplitFrom(t *testing.T) {
-	created := time.Date(2026, 2, 1, 10, 0, 0, 0, time.UTC)
-	link := func(id, name, parent string, age time.Duration) document[carriedDoc] {
-		return document[carriedDoc]{ID: id, Value: carriedDoc{Carrier: name, Parent: parent, Created: created.Add(-age)}}
-	}
-	unread := link("a-0", "telnyx", "pr_1", 0)
-	unread.Value.Created = time.Time{} // an edge of an earlier release wrote it
-	all := []document[carriedDoc]{unread, link("a-1", "sinch", "pr_1", time.Hour), link("a-2", "telnyx", "pr_2", time.Hour),
-		link("m", "telnyx", "pr_1", 0), link("p", "telnyx", "pr_1", time.Second), link("q", "telnyx", "pr_1", time.Second)}
-	for id, want := range map[string]string{"m": "p", "p": "", "q": "p"} {
-		i := slices.IndexFunc(all, func(d document[carriedDoc]) bool { return d.ID == id })
-		port := carrier.Port{Carrier: "telnyx", Parent: "pr_1", Created: all[i].Value.Created}
-		if got := splitFrom(all, id, &port); got != want {
-			t.Errorf("%s was split from %q, want %q", id, got, want)
-		}
-	}
-}
 
 // The carrier made two orders of one submission. They are linked as soon as both are here,
 // whichever came first, and a link that people have made stays.
 func TestSplitOrdersAreLinked(t *testing.T) {
 	h := newFixture(t)
 	h.writes(time.Hour)
-	h.poll = 50 * time.Millisecond
+	h.o.CarrierPoll = 50 * time.Millisecond
+	h.reopen()
 	theirs := h.follows("telnyx")
 	whole := ported("submitted", time.Time{})
 	for i, id := range []string{"77", "78", "79"} {

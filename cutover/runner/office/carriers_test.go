@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/integration/carriersim"
 	"github.com/speakops/sipedge/routing"
@@ -25,9 +26,8 @@ func (h *fixture) follows(kind string) *carriersim.Carrier {
 	c := carriersim.New(kind, "secret")
 	server := httptest.NewServer(c)
 	h.t.Cleanup(server.Close)
-	if err := h.SetCarriers([]Carrier{{Name: kind, URL: server.URL + "/v2", Token: "secret", Account: "20", Zone: noonZone()}}); err != nil {
-		h.t.Fatal(err)
-	}
+	h.o.Carriers = []Carrier{{Name: kind, URL: server.URL + "/v2", Token: "secret", Account: "20", Zone: noonZone()}}
+	h.must(h.SetCarriers(h.o.Carriers))
 	h.t.Cleanup(func() { _ = h.SetCarriers(nil) })
 	return c
 }
@@ -156,7 +156,7 @@ func TestWhatACarrierDoesNotHave(t *testing.T) {
 	for _, c := range []struct{ from, because, says string }{
 		{"telnyx:79", "no_carrier_order", "has no port order 79"},
 		{"telnyx:../../balance", "carrier_answer", "is no order number"},
-		{"acme:77", "no_carrier", "configured are telnyx"},
+		{"acme:77", "no_carrier", "configured carriers are telnyx"},
 		{"77", "invalid", "write telnyx:ORDER"},
 		{"telnyx:78", "invalid", "give --losing"},
 	} {
@@ -213,7 +213,7 @@ func TestWebhooksAndLateAnswers(t *testing.T) {
 	if code := ring(`{"id":"77"}`); code != 401 {
 		t.Errorf("a webhook without a key: %d", code)
 	}
-	(*h.sources.Load())["telnyx"].seal = carrier.Seal{Kind: "sinch", Key: "hook"} // its signatures have a test of their own
+	h.account("telnyx").Seal = carrier.Seal{Kind: "sinch", Key: "hook"} // its signatures have a test of their own
 	asked := theirs.Asked()
 	if code := ring(`{"id":"88"}`); code != 204 {
 		t.Errorf("a webhook about another order: %d", code)
@@ -230,8 +230,8 @@ func TestWebhooksAndLateAnswers(t *testing.T) {
 	ring(`{"id":"77"}`)
 	h.until("the carrier to be asked again", func() bool { return theirs.Asked() == asked+2 })
 	h.until("the answer to be noted", func() bool {
-		link, err := h.carried.read(t.Context(), "telnyx-77")
-		return err == nil && link.Value.Tried.After(link.Value.Rung)
+		link, err := h.db.links.read(t.Context(), "telnyx-77")
+		return err == nil && link.Value.Polled.After(link.Value.Notified)
 	})
 	if o, err := h.Order(t.Context(), "telnyx-77"); err != nil || o.PortingState != "foc_confirmed" || o.CarrierOrder.Status != "foc-date-confirmed" {
 		t.Errorf("%+v %v", o, err)
@@ -257,20 +257,24 @@ func takenOver(t *testing.T) (*fixture, *carriersim.Carrier) {
 func TestAWebhookAtASlowClock(t *testing.T) {
 	h, theirs := takenOver(t)
 	ahead := time.Now().Add(time.Minute)
-	h.must(h.carrierService.note(t.Context(), "telnyx-77", func(v *carriedDoc) { v.Asking, v.Tried = ahead, ahead }))
-	h.must(h.ring(t.Context(), "telnyx", (*h.sources.Load())["telnyx"], []byte(`{"id":"77"}`)))
-	if link, err := h.carried.read(t.Context(), "telnyx-77"); err != nil || !link.Value.Rung.After(link.Value.Tried) {
-		t.Errorf("rung %s, asked %s: %v", link.Value.Rung, link.Value.Tried, err)
+	link, err := h.db.links.read(t.Context(), "telnyx-77")
+	h.must(err)
+	link.Value.Polling, link.Value.Polled = ahead, ahead
+	_, err = h.db.links.write(t.Context(), link, link.Value, ledger.Note{})
+	h.must(err)
+	h.must(h.carriers.Notify(t.Context(), "telnyx", h.account("telnyx"), []byte(`{"id":"77"}`)))
+	if link, err := h.db.links.read(t.Context(), "telnyx-77"); err != nil || !link.Value.Notified.After(link.Value.Polled) {
+		t.Errorf("rung %s, asked %s: %v", link.Value.Notified, link.Value.Polled, err)
 	}
 
-	h.must(h.ringPortOuts(t.Context(), "telnyx"))
-	ring, err := h.rings.read(t.Context(), "telnyx")
-	h.must(err)
-	_, err = h.rings.write(t.Context(), ring, ringDoc{time.Now().Add(-time.Minute)}, ledger.Note{})
-	h.must(err)
-	listed, asked := map[string]listing{"telnyx": {at: time.Now().Add(-time.Second), ring: ring.Revision}}, theirs.Listed()
+	p := h.carriers.NewPoller()
+	h.must(p.Poll(t.Context(), &docstore.Pass{}))
+	h.skew.Store(int64(-time.Minute))
+	h.must(h.carriers.Notify(t.Context(), "telnyx", h.account("telnyx"), []byte(`{"data":{"event_type":"portout.status_changed"}}`)))
+	h.skew.Store(int64(time.Second))
+	asked := theirs.Listed()
 	for range 2 {
-		h.must(h.portOutsOf(t.Context(), "telnyx", (*h.sources.Load())["telnyx"], listed, carrierPauses{}))
+		h.must(p.Poll(t.Context(), &docstore.Pass{}))
 	}
 	if n := theirs.Listed() - asked; n != 1 {
 		t.Errorf("the carrier was asked %d times for port-outs", n)
@@ -293,7 +297,7 @@ func TestACarrierHasOtherNumbers(t *testing.T) {
 	o.Numbers, o.Partial, o.Updated = append(o.Numbers[1:], carriersim.Number{Number: "+12025550100"}), true, time.Now()
 	theirs.Set(o)
 	p, err := h.ImportOrder(t.Context(), anna, from)
-	if want := "gone +12025550000; new +12025550100; take its list over with cutoverctl orders import telnyx:77 --take-numbers"; err != nil || p.Order.Revision != before.Order.Revision || !strings.HasSuffix(p.Order.CarrierOrder.Problem, want) {
+	if want := "removed +12025550000; added +12025550100; import the new list with cutoverctl orders import telnyx:77 --take-numbers"; err != nil || p.Order.Revision != before.Order.Revision || !strings.HasSuffix(p.Order.CarrierOrder.Problem, want) {
 		t.Fatalf("%+v %+v %v", p.Order, p.Order.CarrierOrder, err)
 	}
 	from.TakeNumbers, from.DryRun = true, true
@@ -319,13 +323,14 @@ func TestACarrierHasOtherNumbers(t *testing.T) {
 // asked, and nothing is written.
 func TestForgedWebhooksCostNothing(t *testing.T) {
 	h, theirs := takenOver(t)
-	before, err := h.carried.read(t.Context(), "telnyx-77")
+	before, err := h.db.links.read(t.Context(), "telnyx-77")
 	h.must(err)
 	asked := theirs.Asked() + theirs.Listed()
-	key := ed25519.NewKeyFromSeed([]byte(strings.Repeat("k", 32))).Public().(ed25519.PublicKey)
-	(*h.sources.Load())["telnyx"].seal = carrier.Seal{Kind: "telnyx", Key: base64.StdEncoding.EncodeToString(key)}
 	var log bytes.Buffer
-	h.carrierService.log = slog.New(slog.NewTextHandler(&log, nil))
+	h.o.Log = slog.New(slog.NewTextHandler(&log, nil))
+	h.reopen()
+	key := ed25519.NewKeyFromSeed([]byte(strings.Repeat("k", 32))).Public().(ed25519.PublicKey)
+	h.account("telnyx").Seal = carrier.Seal{Kind: "telnyx", Key: base64.StdEncoding.EncodeToString(key)}
 	hooks := h.CarrierHooks()
 	for i := range 5000 {
 		r, w := httptest.NewRequest("POST", "/v1/carriers/telnyx/webhook", strings.NewReader(`{"data":{"event_type":"porting_order.status_changed","payload":{"id":"77"}}}`)), httptest.NewRecorder()
@@ -338,7 +343,7 @@ func TestForgedWebhooksCostNothing(t *testing.T) {
 	if n := strings.Count(log.String(), "\n"); n != 1 || !strings.Contains(log.String(), "compare webhook in carriers.accounts") {
 		t.Errorf("%d lines in the log: %.500s", n, &log)
 	}
-	after, err := h.carried.read(t.Context(), "telnyx-77")
+	after, err := h.db.links.read(t.Context(), "telnyx-77")
 	h.must(err)
 	if n := theirs.Asked() + theirs.Listed(); n != asked || after.Revision != before.Revision {
 		t.Errorf("the carrier was asked %d times more, and the order's document is at %d, not %d", n-asked, after.Revision, before.Revision)
@@ -355,17 +360,17 @@ func TestAnOlderAnswerComesLast(t *testing.T) {
 	h.goes(h.Run)
 	_, err := h.ImportOrder(t.Context(), anna, admin.OrderImport{From: "sinch:77", LosingProvider: "north"})
 	h.must(err)
-	link, err := h.carried.read(t.Context(), "sinch-77")
+	link, err := h.db.links.read(t.Context(), "sinch-77")
 	h.must(err)
-	source := (*h.sources.Load())["sinch"]
+	source := h.account("sinch")
 	first := h.now()
 	older, err := source.Port(t.Context(), "77")
 	h.must(err)
 	theirs.Set(ported("CONFIRMED", time.Now().Add(48*time.Hour)))
 	newer, err := source.Port(t.Context(), "77")
 	h.must(err)
-	h.must(h.carrierService.follow(t.Context(), link, newer, first.Add(time.Second)))
-	h.must(h.carrierService.follow(t.Context(), link, older, first))
+	h.must(h.carriers.Apply(t.Context(), link.ID, newer, first.Add(time.Second)))
+	h.must(h.carriers.Apply(t.Context(), link.ID, older, first))
 	if o, err := h.Order(t.Context(), "sinch-77"); err != nil || o.PortingState != "foc_confirmed" || len(o.Exceptions) > 0 {
 		t.Errorf("%+v %v", o, err)
 	}

@@ -1,12 +1,15 @@
 package office
 
 import (
+	"bytes"
 	"encoding/json"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
 )
 
@@ -27,8 +30,8 @@ func TestWhatTheStoreLostComesBack(t *testing.T) {
 			}
 			h.comesBackWith(yesterday)
 			h.until("the order to be armed again", func() bool {
-				p, err := h.orders.read(t.Context(), "o-1")
-				return err == nil && p.there() && p.Value.Order.Live != nil && p.Value.Order.Live.Phase == order.Armed
+				p, err := h.db.orders.read(t.Context(), "o-1")
+				return err == nil && p.Exists() && p.Value.Order.Live != nil && p.Value.Order.Live.Phase == order.Armed
 			})
 			h.until("the cutover to be cancelled", func() bool {
 				p, err := h.Proposal(t.Context(), "c-1", "cancel", "")
@@ -46,13 +49,12 @@ func (h *fixture) copiedArmed() bool {
 	h.t.Helper()
 	text, err := h.run.KeptDocuments()
 	h.must(err)
-	var c copies
-	var o orderDoc
-	if text == nil {
+	var o orders.OrderData
+	c, _ := docstore.ReadCopies(bytes.NewReader(text)) // its last line may be incomplete
+	if c.Documents["orders"]["o-1"].Bytes == nil {
 		return false
 	}
-	h.must(json.Unmarshal(text, &c))
-	h.must(json.Unmarshal(c.Kinds["orders"]["o-1"].Bytes, &o))
+	h.must(json.Unmarshal(c.Documents["orders"]["o-1"].Bytes, &o))
 	return o.Order.Live != nil && o.Order.Live.Phase == order.Armed
 }
 

@@ -4,204 +4,231 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
-	"github.com/speakops/sipedge/cutover"
-	"github.com/speakops/sipedge/cutover/ledger"
+	"github.com/speakops/sipedge/cutover/internal/change"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/monitor"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-// cutoverViews shows people how far cutovers are, and what they may do.
-type cutoverViews struct {
-	*edge
-	linter   *linter
-	outcomes *reconciler
-}
+// phaseOrder sorts the list of cutovers.
+var phaseOrder = []order.Phase{order.Flipped, order.Arming, order.Armed, order.Cancelling, order.RolledBack, change.Planned, change.Cancelled, change.Settled}
 
 // Cutovers implements admin.CutoverReader.
-func (v *cutoverViews) Cutovers(ctx context.Context) ([]admin.Cutover, error) {
-	plans, err := v.plans.all(ctx)
+func (f Office) Cutovers(ctx context.Context) ([]admin.Cutover, error) {
+	plans, err := f.orders.Plans().All(ctx)
 	if err != nil {
 		return nil, problem(err)
 	}
-	orders, err := v.orders.byID(ctx)
-	if err != nil {
+	all, ordersErr := f.orders.Orders().All(ctx)
+	approvals, approvalsErr := f.changes.Approvals().All(ctx)
+	rehearsals, rehearsalsErr := f.rehearser.Rehearsals().All(ctx)
+	watches, watchesErr := f.judge.Watches().All(ctx)
+	status, err := f.opts.Chain.Status(ctx)
+	if err = cmp.Or(ordersErr, approvalsErr, rehearsalsErr, watchesErr, err); err != nil {
 		return nil, problem(err)
 	}
-	approvals, err := v.approvals.byID(ctx)
-	if err != nil {
-		return nil, problem(err)
-	}
-	rehearsals, err := v.rehearsals.byID(ctx)
-	if err != nil {
-		return nil, problem(err)
-	}
-	watches, err := v.watches.byID(ctx)
-	if err != nil {
-		return nil, problem(err)
-	}
-	status, err := v.o.Chain.Status(ctx)
-	if err != nil {
-		return nil, problem(err)
-	}
-	out := make([]admin.Cutover, 0, len(plans))
-	for _, p := range plans {
-		d := &cutoverState{order: orders(string(p.Value.Plan.Order)), plan: p, status: status}
-		if r := rehearsals(p.ID); d.order.there() { // else it was deleted meanwhile
-			c := v.show(d, approvals(p.ID).Value.Given, &r)
-			addWatch(&c, d, watches(p.ID))
-			out = append(out, c)
+	byPhase, st := map[order.Phase][]admin.Cutover{}, &change.State{Status: status}
+	for _, st.PlanDoc = range plans {
+		id := st.PlanDoc.ID
+		if st.OrderDoc = docstore.Find(all, string(st.Plan().Order)); st.OrderDoc.Exists() {
+			view := f.cutoverView(st, change.Review{Approvals: docstore.Find(approvals, id).Value.Given, Rehearsal: docstore.Find(rehearsals, id)}, docstore.Find(watches, id).Value)
+			byPhase[order.Phase(view.Phase)] = append(byPhase[order.Phase(view.Phase)], view)
 		}
 	}
-	rank := func(c *admin.Cutover) int {
-		return slices.Index([]string{"flipped", "arming", "armed", "cancelling", "rolled_back", "planned", "cancelled", "settled"}, c.Phase)
+	views := make([]admin.Cutover, 0, len(plans))
+	for _, phase := range phaseOrder {
+		views = append(views, byPhase[phase]...)
 	}
-	slices.SortFunc(out, func(a, b admin.Cutover) int { return cmp.Or(rank(&a)-rank(&b), cmp.Compare(a.Cutover, b.Cutover)) })
-	return out, nil
+	f.journal.addFirstCalls(ctx, views)
+	return views, nil
 }
 
 // Cutover implements admin.CutoverReader.
-func (v *cutoverViews) Cutover(ctx context.Context, id string) (admin.Cutover, error) {
-	d, err := v.state(ctx, id)
+func (f Office) Cutover(ctx context.Context, id string) (admin.Cutover, error) {
+	st, err := f.changes.State(ctx, id)
 	if err != nil {
 		return admin.Cutover{}, problem(err)
 	}
-	given, r, err := v.agreements(ctx, d)
+	view, err := f.readCutoverView(ctx, st)
+	return view, problem(err)
+}
+
+func (f Office) readCutoverView(ctx context.Context, st *change.State) (admin.Cutover, error) {
+	review, err := f.changes.Review(ctx, st)
+	w, watchErr := f.judge.Watches().Get(ctx, string(st.ID()))
+	views := []admin.Cutover{f.cutoverView(st, review, w.Value)}
+	f.journal.addFirstCalls(ctx, views)
+	return views[0], cmp.Or(err, watchErr)
+}
+
+// addCutover adds the view and the lint of a plan, which may not be stored yet, to planned. ignore
+// selects findings to leave out and may be nil.
+func (f Office) addCutover(ctx context.Context, planned *admin.Planned, o orders.Order, p orders.Plan, ignore func(order.Finding) bool) (err error) {
+	st := &change.State{OrderDoc: o, PlanDoc: p}
+	if st.Status, err = f.opts.Chain.Status(ctx); err != nil {
+		return err
+	}
+	view, err := f.readCutoverView(ctx, st)
 	if err != nil {
-		return admin.Cutover{}, problem(err)
+		return err
 	}
-	c := v.show(d, given, r)
-	seen, err := v.watches.read(ctx, id)
-	addWatch(&c, d, seen)
-	return c, problem(err)
+	report, err := f.linter.Lint(ctx, st.Order(), st.Plan())
+	if ignore != nil {
+		report.Findings = slices.DeleteFunc(report.Findings, ignore)
+	}
+	planned.Cutover, planned.Lint = &view, lintView(report, st.Plan())
+	return err
 }
 
-// addWatch adds how the new side does. Once a cutover has settled, its steps are gone, and the
-// watch alone knows when it flipped.
-func addWatch(c *admin.Cutover, d *cutoverState, seen document[watchDoc]) {
-	c.Watch = shownWatch(d, seen)
-	flip, p := seen.Value.Flip.UTC(), d.p()
-	if c.Phase != "settled" || flip.IsZero() || flip.Equal(p.At.UTC) {
-		return
+func (f Office) cutoverView(st *change.State, review change.Review, w monitor.Watch) admin.Cutover {
+	p, phase := st.Plan(), st.Phase()
+	view := admin.Cutover{
+		Cutover: string(p.ID), Order: string(p.Order), Count: len(st.Order().Numbers), Purpose: string(p.Purpose), Mode: string(p.Mode),
+		Phase: string(phase), Open: p.WindowOpen.UTC, Close: p.WindowClose.UTC, Zone: p.WindowOpen.Zone, Holder: f.holder(st).String(), Plan: p.Revision, Author: p.Author,
+		Steps: []admin.StepOf{}, Watch: watchView(p, &w),
 	}
-	c.At, c.AtSaid = &flip, ""
-	if within := p.Rollback.Within; within > 0 {
-		until := flip.Add(within.Duration())
-		c.Return = &until
+	flip := st.FlipTime()
+	if phase == change.Settled { // its timeline is gone
+		flip = w.Flip.UTC()
 	}
+	if !flip.IsZero() && !flip.Equal(p.At.UTC) {
+		view.At = &flip
+	} else if !p.At.IsZero() {
+		view.At, view.AtSaid = new(p.At.UTC), fmt.Sprintf("%s %s (%s)", p.At.Local, p.At.Zone, p.At.UTC.UTC().Format(time.RFC3339)) // clients parse this format
+	}
+	if within := p.Rollback.Within; within > 0 && view.At != nil {
+		view.Return = new(view.At.Add(within.Duration()))
+	}
+	if tl := st.Timeline(); tl != nil {
+		view.Steps = stepViews(tl.Turns)
+		view.Revision = &admin.RevisionRef{ID: string(st.Status.Committed.ID), Number: st.Status.Committed.Number, Since: st.Status.Since}
+	}
+	if st.HasPending() {
+		view.Pending = pendingView(&st.Status)
+	}
+	for _, a := range review.Approvals {
+		view.Approvals = append(view.Approvals, admin.Approval{Action: string(a.Action), By: a.By.Name, At: a.At, Expires: st.Expires(a), Void: st.Void(a)})
+	}
+	if st.Rehearsed(review) {
+		view.Rehearsed = new(review.Rehearsal.Value.At)
+	}
+	for _, step := range f.changes.NextSteps(st, review) {
+		view.Next = append(view.Next, admin.Next{Command: step.Command, For: step.Purpose})
+	}
+	return view
 }
 
-// shown is a cutover that may not be written down yet.
-func (v *cutoverViews) shown(ctx context.Context, o *order.Order, p *document[planDoc]) (admin.Cutover, error) {
-	d := &cutoverState{order: document[orderDoc]{Value: orderDoc{Order: *o}}, plan: *p}
-	var err error
-	if d.status, err = v.o.Chain.Status(ctx); err != nil {
-		return admin.Cutover{}, err
-	}
-	given, r, err := v.agreements(ctx, d)
-	if err != nil {
-		return admin.Cutover{}, err
-	}
-	return v.show(d, given, r), nil
-}
-
-func (v *cutoverViews) show(d *cutoverState, given []order.Approval, r *document[rehearsalDoc]) admin.Cutover {
-	o, p, now := d.o(), d.p(), d.status.Now
-	c := admin.Cutover{
-		Cutover: string(p.ID), Order: string(p.Order), Count: len(o.Numbers), Purpose: string(p.Purpose), Mode: string(p.Mode),
-		Phase: v.phase(d), Open: p.WindowOpen.UTC, Close: p.WindowClose.UTC, Zone: p.WindowOpen.Zone, Holder: v.holder(d, now).String(), Plan: p.Revision, Author: p.Author,
-		Steps: []admin.StepOf{},
-	}
-	if !p.At.IsZero() {
-		at := p.At.UTC
-		c.At = &at
-		c.AtSaid = fmt.Sprintf("%s %s (%s)", p.At.Local, p.At.Zone, at.UTC().Format(time.RFC3339)) // programs know it like this
-	}
-	if cc := d.chained(); cc != nil {
-		c.Steps = steps(cc.Turns)
-		if at := d.flip(); !at.IsZero() && !at.Equal(p.At.UTC) {
-			c.At, c.AtSaid = &at, ""
-		}
-		c.Revision = &admin.RevisionRef{ID: string(d.status.Committed.ID), Number: d.status.Committed.Number, Since: d.status.Since}
-	}
-	if within := p.Rollback.Within; within > 0 && c.At != nil {
-		until := c.At.Add(within.Duration())
-		c.Return = &until
-	}
-	c.Pending = d.pending()
-	if first, ok := v.index.firstCall(p.ID); ok {
-		c.FirstCall = &first
-	}
-	for _, a := range given {
-		c.Approvals = append(c.Approvals, admin.Approval{Action: string(a.Action), By: a.By.Name, At: a.At, Expires: d.expires(a), Void: d.void(a)})
-	}
-	if passed(r, d) {
-		at := r.Value.At
-		c.Rehearsed = &at
-	}
-	c.Next = v.onwards(d, given, r).next()
-	return c
-}
-
-func shownPending(s *ledger.Status) *admin.Pending {
-	return &admin.Pending{RevisionRef: admin.RevisionRef{ID: string(s.Pending.ID), Number: s.Pending.Number, Since: s.Proposed},
-		Proposer: s.Proposer, Deadline: s.Deadline, Differs: s.Differs, Waiting: names(s.Waiting)}
-}
-
-func names(all []cutover.MemberID) []string {
-	var out []string
-	for _, m := range all {
-		out = append(out, string(m))
-	}
-	return out
-}
-
-func steps(turns []routing.Turn) []admin.StepOf {
-	out := make([]admin.StepOf, len(turns))
+func stepViews(turns []routing.Turn) []admin.StepOf {
+	views := make([]admin.StepOf, len(turns))
 	for i, t := range turns {
-		out[i] = admin.StepOf{At: t.At.UTC(), Authority: t.Authority.String()}
+		views[i] = admin.StepOf{At: t.At.UTC(), Authority: t.Authority.String()}
 	}
-	return out
+	return views
 }
 
-// holder is who has the numbers at an instant.
-func (v *cutoverViews) holder(d *cutoverState, at time.Time) routing.RoutingAuthority {
-	if cc := d.chained(); cc != nil {
-		return cc.At(at)
+// holder returns the side that has the numbers now.
+func (f Office) holder(st *change.State) routing.RoutingAuthority {
+	if tl := st.Timeline(); tl != nil {
+		return tl.At(st.Status.Now)
 	}
-	if n := d.o().Numbers; len(n) > 0 {
-		if r, ok := v.o.Table.Get(n[0]); ok {
+	if numbers := st.Order().Numbers; len(numbers) > 0 {
+		if r, ok := f.opts.Table.Get(numbers[0]); ok {
 			return r.RoutingAuthority
 		}
 	}
-	return d.p().Purpose.From()
-}
-
-// phase is how far a cutover is: by the order, and by the instants that are
-// behind although nobody has written it down yet.
-func (v *cutoverViews) phase(d *cutoverState) string {
-	live := d.live()
-	if live == nil {
-		return cmp.Or(d.plan.Value.Ended, "planned")
-	}
-	switch d.passed(func(at time.Time) bool { return !at.After(d.status.Now) }).(type) {
-	case order.CutoverFlipped:
-		return string(order.Flipped)
-	case order.CutoverRolledBack:
-		return string(order.RolledBack)
-	}
-	return string(live.Phase)
+	return st.Plan().Purpose.From()
 }
 
 // Lint implements admin.CutoverReader.
-func (v *cutoverViews) Lint(ctx context.Context, id string) (admin.Lint, error) {
-	d, err := v.state(ctx, id)
+func (f Office) Lint(ctx context.Context, id string) (admin.Lint, error) {
+	o, p, err := f.orders.GetCutover(ctx, id)
+	return f.lintAfter(ctx, o, p, err)
+}
+
+// Acknowledge implements admin.CutoverDesk.
+func (f Office) Acknowledge(ctx context.Context, by admin.Person, id string, a admin.Acknowledgement) (admin.Lint, error) {
+	o, p, err := f.orders.Acknowledge(ctx, by.Name, id, a.Warnings, a.Because)
+	return f.lintAfter(ctx, o, p, err)
+}
+
+func (f Office) lintAfter(ctx context.Context, o orders.Order, p orders.Plan, err error) (admin.Lint, error) {
 	if err != nil {
 		return admin.Lint{}, problem(err)
 	}
-	r, err := v.linter.lint(ctx, d.o(), d.p())
-	return shownLint(r, d.p()), problem(err)
+	report, err := f.linter.Lint(ctx, &o.Value.Order, &p.Value.Plan)
+	return lintView(report, &p.Value.Plan), problem(err)
+}
+
+func lintView(r order.Report, p *order.Plan) admin.Lint {
+	view := admin.Lint{Zone: p.WindowOpen.Zone, Findings: make([]admin.Finding, 0, len(r.Findings)), Blocking: len(r.Blocking(p.Acknowledged))}
+	for _, x := range r.Findings {
+		finding := admin.Finding{Name: x.Name, Severity: string(x.Severity), Where: x.Where, Text: x.Text, Do: x.Do, Count: x.Count}
+		for _, n := range x.Numbers {
+			finding.Numbers = append(finding.Numbers, n.String())
+		}
+		for _, a := range p.Acknowledged {
+			if x.Severity == order.Warning && a.Warning == x.Name {
+				finding.Acknowledged = a.By
+			}
+		}
+		view.Findings = append(view.Findings, finding)
+	}
+	return view
+}
+
+// Rehearse implements admin.CutoverDesk.
+func (f Office) Rehearse(ctx context.Context, by admin.Person, id string) (admin.Rehearsal, error) {
+	o, p, err := f.orders.GetCutover(ctx, id)
+	if err != nil {
+		return admin.Rehearsal{}, problem(err)
+	}
+	r, err := f.rehearser.Rehearse(ctx, by.Name, &o.Value.Order, &p.Value.Plan)
+	return rehearsalView(&r, &p.Value.Plan), problem(err)
+}
+
+// LastRehearsal implements admin.RehearsalReader.
+func (f Office) LastRehearsal(ctx context.Context, id string) (admin.Rehearsal, error) {
+	_, p, err := f.orders.GetCutover(ctx, id)
+	if err != nil {
+		return admin.Rehearsal{}, problem(err)
+	}
+	r, err := f.rehearser.Rehearsals().Get(ctx, id)
+	if err == nil && !r.Exists() {
+		err = admin.NewProblem(http.StatusNotFound, "not_rehearsed", "cutover %s has not been rehearsed: cutoverctl rehearse %s", id, id)
+	}
+	return rehearsalView(&r.Value, &p.Value.Plan), problem(err)
+}
+
+func rehearsalView(r *orders.Rehearsal, p *order.Plan) admin.Rehearsal {
+	view := admin.Rehearsal{Digest: string(r.Digest), At: r.At, By: r.By, Passed: len(r.Failed) == 0, Failures: r.Failed, Lint: lintView(r.Lint, p)}
+	for _, e := range r.Edges {
+		stage := admin.RehearsalStage{Edge: e.Edge}
+		for _, a := range e.Asked {
+			stage.Right, stage.Wrong = stage.Right+a.Right, stage.Wrong+a.Count
+		}
+		for _, probe := range e.Probes {
+			if !probe.Alive {
+				stage.Probes = append(stage.Probes, string(probe.Route)+"/"+string(probe.Gateway))
+			}
+		}
+		for _, c := range e.Calls {
+			result := "ok"
+			if !c.Good {
+				result = c.Detail
+			}
+			stage.Calls = append(stage.Calls, c.Side.String()+": "+result)
+		}
+		if e.Uncalled != "" {
+			stage.Calls = append(stage.Calls, "none: "+e.Uncalled)
+		}
+		view.Edges = append(view.Edges, stage)
+	}
+	return view
 }

@@ -35,14 +35,14 @@ func TestCancellingAMistakeLeavesTheNumbersAlone(t *testing.T) {
 		_, err := h.Tell(t.Context(), anna, "o-wrong", []byte(event))
 		h.must(err)
 	}
-	h.must(h.settle(t.Context()))
+	h.must(h.settle())
 	n, _, err := store.Get(t.Context(), h.order().Numbers[0])
 	if err != nil || n.PortingState != routing.FOCConfirmed {
 		t.Errorf("the number is %s, and its order %s: %v", n.PortingState, h.order().PortingState, err)
 	}
 	_, err = h.Tell(t.Context(), anna, "o-1", []byte(`{"event":"cancel_asked","by":"anna","reason":"really"}`))
 	h.must(err)
-	h.must(h.settle(t.Context()))
+	h.must(h.settle())
 	if n, _, err = store.Get(t.Context(), h.order().Numbers[0]); err != nil || n.PortingState != routing.CancelPending {
 		t.Errorf("the last order that has the number is not followed: %s %v", n.PortingState, err)
 	}
@@ -69,7 +69,7 @@ func TestAnOrderBeginsWhenItsNumbersCome(t *testing.T) {
 	h.until("the order to have a state", func() bool { return h.order().PortingState == routing.FOCConfirmed })
 	_, err = h.Tell(t.Context(), anna, "o-1", []byte(`{"event":"cancel_asked","by":"anna","reason":"a test"}`))
 	h.must(err)
-	h.must(h.sweep(t.Context()))
+	h.must(h.sweep())
 	if st := h.order().PortingState; st != routing.CancelPending {
 		t.Errorf("what it was told is forgotten: %s", st)
 	}
@@ -130,9 +130,9 @@ func TestAnOrderThatStaysKeepsItsRequest(t *testing.T) {
 	h.wanted("north", time.Now().Add(48*time.Hour).UTC().Format(time.RFC3339))
 	h.rdb.AddHook(meanwhile{})
 	edits := sync.OnceFunc(func() {
-		p, err := h.orders.read(t.Context(), "o-1")
+		p, err := h.db.orders.read(t.Context(), "o-1")
 		if err == nil {
-			_, err = h.orders.write(t.Context(), p, p.Value, ledger.Note{})
+			_, err = h.db.orders.write(t.Context(), p, p.Value, ledger.Note{})
 		}
 		if err != nil {
 			t.Error(err)
@@ -145,7 +145,7 @@ func TestAnOrderThatStaysKeepsItsRequest(t *testing.T) {
 		t.Errorf("%+v %v", o.PortOut, err)
 	}
 	h.must(h.DeleteOrder(t.Context(), anna, "o-1", "a test"))
-	if p, err := h.portOuts.read(t.Context(), "o-1"); err != nil || p.there() {
+	if p, err := h.db.portOuts.read(t.Context(), "o-1"); err != nil || p.Exists() {
 		t.Errorf("the request outlives its order: %v", err)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/order"
 )
 
@@ -35,7 +35,7 @@ func (h *fixture) sees(network string, change ...func(*order.Signal)) {
 func (h *fixture) noted(kind string) (n int) {
 	h.t.Helper()
 	for _, line := range h.journaled() {
-		if line == kind+" by "+reconcilerName {
+		if line == kind+" by "+docstore.System {
 			n++
 		}
 	}
@@ -51,7 +51,7 @@ func TestCallsFlipACutover(t *testing.T) {
 		h.sees("gaining.example", func(s *order.Signal) { s.OnNet = true })
 		h.sees("example.org", func(s *order.Signal) { s.Forwarded = true })
 	}
-	h.must(h.sweep(t.Context()))
+	h.must(h.sweep())
 	if l := h.order().Live; l == nil || l.Phase != order.Armed {
 		t.Fatalf("one network has flipped it: %+v", l)
 	}
@@ -72,9 +72,9 @@ func TestCallsBeforeTheWindowProveNothing(t *testing.T) {
 	if n := h.noted("ported_early"); n != 1 {
 		t.Errorf("somebody was paged %d times", n)
 	}
-	d, err := h.state(t.Context(), "c-1")
+	d, err := h.changes.State(t.Context(), "c-1")
 	h.must(err)
-	h.until("the window to open", func() bool { return h.now().After(d.p().WindowOpen.UTC) })
+	h.until("the window to open", func() bool { return h.now().After(d.Plan().WindowOpen.UTC) })
 	h.sees("example.net")
 	h.sees("example.com")
 	if l := h.order().Live; l.Phase != order.Armed {
@@ -90,44 +90,10 @@ func TestAnActivationFlipsACutoverOnEvidence(t *testing.T) {
 	h := onEvidence(t, time.Now(), func(h *fixture) { h.writes(time.Hour) })
 	_, err := h.Tell(t.Context(), anna, "o-1", []byte(`{"event":"activation_seen","numbers":["+12025550000"]}`))
 	h.must(err)
-	h.must(h.sweep(t.Context()))
+	h.must(h.sweep())
 	if l := h.order().Live; l.Phase != order.Armed {
 		t.Fatalf("one number of ten has flipped it: %+v", l)
 	}
 	h.activated()
 	h.until("the flip", func() bool { l := h.order().Live; return l == nil || l.Phase == order.Flipped })
-}
-
-// What was active before a rollback, or at another carrier than the numbers go to, flips
-// nothing.
-func TestOldProofFlipsNothing(t *testing.T) {
-	now := time.Date(2026, 3, 3, 10, 0, 0, 0, time.UTC)
-	window := func(purpose order.Purpose, mode order.Mode) *order.Plan {
-		return &order.Plan{ID: "c-1", Purpose: purpose, Mode: mode, WindowOpen: order.Wall{UTC: now.Add(-time.Hour)}, WindowClose: order.Wall{UTC: now.Add(time.Hour)}}
-	}
-	arrives := window(order.Arrive, order.OnEvidence)
-	for _, c := range []struct {
-		name              string
-		plan              *order.Plan
-		active, returned  time.Duration // before now; 0: never
-		byOrder, byPolled bool
-	}{
-		{"a port that is active", arrives, time.Minute, 0, true, true},
-		{"not seen active", arrives, 0, 0, false, true},
-		{"rolled back since", arrives, 2 * time.Minute, time.Minute, false, false},
-		{"active again after a rollback", arrives, time.Minute, 2 * time.Minute, true, false},
-		{"numbers that go back", window(order.Return, order.OnEvidence), time.Minute, 0, false, false},
-		{"a scheduled cutover", window(order.Arrive, order.Scheduled), time.Minute, 0, false, false},
-	} {
-		v := &orderDoc{Returned: map[cutover.ID]time.Time{}}
-		if c.active != 0 {
-			v.Order.Activated = now.Add(-c.active)
-		}
-		if c.returned != 0 {
-			v.Returned["c-1"] = now.Add(-c.returned)
-		}
-		if byOrder, byPolled := activationCounts(v, c.plan, now), goesByCarrier(v, c.plan); byOrder != c.byOrder || byPolled != c.byPolled {
-			t.Errorf("%s: activation_seen flips: %v, the carrier's word: %v", c.name, byOrder, byPolled)
-		}
-	}
 }

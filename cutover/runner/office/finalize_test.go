@@ -6,7 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover/ledger"
+	"github.com/speakops/sipedge/cutover/internal/change"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/feed"
@@ -31,6 +32,7 @@ func (h *fixture) writes(grace time.Duration) *feed.Store {
 	})
 	h.must(follow.Wait(h.t.Context()))
 	h.o.Writer = store
+	h.reopen()
 	h.Adjust(false, grace)
 	return store
 }
@@ -67,7 +69,6 @@ func TestRecordsFollowARollback(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h := newFixture(t)
 			store := h.writes(time.Hour)
-			h.goes(h.listen)
 			h.goes(h.sweeping) // the finalizer is called below, when it is its turn
 			h.plans(time.Now().Add(30 * time.Minute).Truncate(time.Second))
 			h.acknowledges()
@@ -77,15 +78,15 @@ func TestRecordsFollowARollback(t *testing.T) {
 			if story.before != nil {
 				story.before(h)
 			}
-			h.halted, _ = h.state(t.Context(), "c-1")
+			h.halted, _ = h.changes.State(t.Context(), "c-1")
 			h.must(h.acts("rollback"))
 			h.until("rolled back", func() bool { return h.order().Live.Phase == order.RolledBack })
-			h.must(h.settle(t.Context()))
+			h.must(h.settle())
 			if story.after != nil {
 				story.after(h)
 			}
 			h.until("the numbers to be armable", func() bool {
-				h.must(h.settle(t.Context()))
+				h.must(h.settle())
 				l, err := h.Lint(t.Context(), "c-1")
 				h.must(err)
 				return l.Blocking == 0
@@ -102,7 +103,7 @@ func TestRecordsFollowARollback(t *testing.T) {
 func (h *fixture) activatedAndFolded() {
 	h.t.Helper()
 	h.activated()
-	h.must(h.settle(h.t.Context()))
+	h.must(h.settle())
 	h.until("this edge's table to have it", func() bool {
 		n, _ := h.table.Get(h.order().Numbers[0])
 		return n.RoutingAuthority == routing.SpeakOps
@@ -112,7 +113,7 @@ func (h *fixture) activatedAndFolded() {
 // foldsLate lets an edge that was halted before the rollback go on where it was.
 func (h *fixture) foldsLate() {
 	h.t.Helper()
-	if err := h.foldIn(h.t.Context(), h.halted, document[foldingDoc]{ID: "c-1", Revision: ledger.Absent}); !conflicted(err) {
+	if err := h.settler.WriteRecords(h.t.Context(), h.halted, docstore.Absent[change.Settlement]("c-1")); !docstore.IsConflict(err) {
 		h.t.Errorf("a folding out of turn: %v", err)
 	}
 	h.until("this edge's table to have it", func() bool {
@@ -133,15 +134,15 @@ func TestALostFoldingIsRepeated(t *testing.T) {
 	h.must(h.acts("flip"))
 	h.until("flipped", func() bool { return h.order().Live.Phase == order.Flipped })
 	h.until("the first verdict", func() bool {
-		p, err := h.watches.read(t.Context(), "c-1")
-		return err == nil && p.there()
+		p, err := h.db.watches.read(t.Context(), "c-1")
+		return err == nil && p.Exists()
 	})
 	flipped := h.flippedAt()
 	h.activated()
 	h.until("folded", func() bool {
-		p, err := h.settlings.read(t.Context(), "c-1")
+		p, err := h.settler.Settlements().Get(t.Context(), "c-1")
 		h.must(err)
-		return p.there()
+		return p.Exists()
 	})
 	stop()
 	_, err := store.Settle(t.Context(), "", h.order().Numbers[:1], routing.Legacy, "")

@@ -3,7 +3,6 @@ package office
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -11,30 +10,20 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/change"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/runner"
-	"github.com/speakops/sipedge/routing/feed"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-func away(err error) bool {
-	var a *feed.AwayError
-	return errors.As(err, &a)
-}
-
-// fleetService shows the edges and the chain, and takes the operator's word about them.
-type fleetService struct {
-	*edge
-	beat beatHistory
-}
-
 // Edges implements admin.Fleet.
-func (f *fleetService) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
-	beats, err := f.o.Runner.Fleet(ctx)
+func (f Office) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
+	beats, err := f.opts.Runner.Fleet(ctx)
 	if err != nil {
 		return nil, problem(err)
 	}
-	s, err := f.o.Chain.Status(ctx)
+	s, err := f.opts.Chain.Status(ctx)
 	if err != nil {
 		return nil, problem(err)
 	}
@@ -43,13 +32,13 @@ func (f *fleetService) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
 	for i := range beats {
 		heard[beats[i].Edge] = true
 		if s.Committed.Has(beats[i].Edge) || s.Now.Sub(beats[i].At) < time.Hour {
-			out = append(out, f.shownEdge(&beats[i], &s))
+			out = append(out, f.edgeView(&beats[i], &s))
 		}
 	}
 	if s.Committed != nil {
 		for _, m := range s.Committed.Members {
 			if !heard[m] {
-				out = append(out, admin.FleetEdge{Edge: string(m), Member: true, Off: has(s.Off, m), Because: "never heard of"})
+				out = append(out, admin.FleetEdge{Edge: string(m), Member: true, Off: slices.Contains(s.Off, m), Because: "never heard of"})
 			}
 		}
 	}
@@ -57,14 +46,14 @@ func (f *fleetService) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
 	return out, nil
 }
 
-func (f *fleetService) shownEdge(b *runner.Beat, s *ledger.Status) admin.FleetEdge {
+func (f Office) edgeView(b *runner.Beat, s *ledger.Status) admin.FleetEdge {
 	at := b.At.UTC()
 	e := admin.FleetEdge{
-		Edge: string(b.Edge), Self: b.Edge == f.o.Runner.Self(), Member: s.Committed.Has(b.Edge), Off: has(s.Off, b.Edge),
+		Edge: string(b.Edge), Self: b.Edge == f.opts.Runner.Self(), Member: s.Committed.Has(b.Edge), Off: slices.Contains(s.Off, b.Edge),
 		Ready: b.Serving, Because: b.Why, Heartbeat: &at, ClockError: b.ClockError.Seconds(), TableAge: b.TableAge.Seconds(),
 		Committed: b.Number, Dialogs: b.Dialogs, Held: b.Held, Admin: b.Admin,
 	}
-	if age := s.Now.Sub(b.At); age > missing {
+	if age := s.Now.Sub(b.At); age > runner.Missing {
 		e.Ready, e.Because = false, "not heard of for "+age.Round(time.Second).String()
 	} else {
 		for _, c := range b.Results {
@@ -72,18 +61,17 @@ func (f *fleetService) shownEdge(b *runner.Beat, s *ledger.Status) admin.FleetEd
 		}
 	}
 	if s.Pending != nil && s.Pending.Has(b.Edge) {
-		acked := has(s.Acked, b.Edge)
+		acked := slices.Contains(s.Acked, b.Edge)
 		e.Acked = &acked
 		if b.Prepared == s.Pending.ID {
 			e.Prepared = s.Pending.Number
 		}
 	}
-	e.Legacy, e.SpeakOps, e.Refused = f.beat.rates(b)
+	e.Legacy, e.SpeakOps, e.Refused = f.beats.rates(b)
 	return e
 }
 
-// beatHistory makes rates of counters: it remembers one earlier heartbeat of
-// every edge that tells no rates itself.
+// beatHistory derives call rates for edges of earlier releases, which report only counters.
 type beatHistory struct {
 	mu   sync.Mutex
 	last map[cutover.MemberID][2]runner.Beat // the older first
@@ -115,8 +103,8 @@ func (h *beatHistory) rates(b *runner.Beat) (legacy, speakops, refused float64) 
 }
 
 // Chain implements admin.Fleet.
-func (f *fleetService) Chain(ctx context.Context) (admin.Chain, error) {
-	s, err := f.o.Chain.Status(ctx)
+func (f Office) Chain(ctx context.Context) (admin.Chain, error) {
+	s, err := f.opts.Chain.Status(ctx)
 	if err != nil {
 		return admin.Chain{}, problem(err)
 	}
@@ -125,7 +113,7 @@ func (f *fleetService) Chain(ctx context.Context) (admin.Chain, error) {
 		c.Committed = &admin.RevisionRef{ID: string(s.Committed.ID), Number: s.Committed.Number, Since: s.Since}
 	}
 	if s.Pending != nil {
-		c.Pending = shownPending(&s)
+		c.Pending = pendingView(&s)
 	}
 	for _, b := range s.Blocked {
 		c.Blocked = append(c.Blocked, strings.TrimPrefix(cutover.Blocked{b}.Error(), "recovery is blocked: "))
@@ -135,44 +123,43 @@ func (f *fleetService) Chain(ctx context.Context) (admin.Chain, error) {
 
 // DeclareOff implements admin.Fleet. The edge is removed from the fleet at once,
 // where that can be agreed; if not, by whoever asks next.
-func (f *fleetService) DeclareOff(ctx context.Context, by admin.Person, edge string, d admin.DeclaringOff) error {
-	s, err := f.o.Chain.Status(ctx)
+func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d admin.DeclaringOff) error {
+	s, err := f.opts.Chain.Status(ctx)
 	if err != nil {
 		return problem(err)
 	}
-	beats, err := f.o.Runner.Fleet(ctx)
+	beats, err := f.opts.Runner.Fleet(ctx)
 	if err != nil {
 		return problem(err)
 	}
-	id, err := meant(edge, &s, beats)
+	id, err := resolveEdge(edge, &s, beats)
 	if err != nil {
 		return err
 	}
-	if id == f.o.Runner.Self() {
+	if id == f.opts.Runner.Self() {
 		return admin.NewProblem(http.StatusConflict, "refused", "this is the edge that answers, so it is not stopped; ask another one")
 	}
 	at := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == id })
-	if at >= 0 && s.Now.Sub(beats[at].At) < missing && beats[at].Serving {
+	if at >= 0 && s.Now.Sub(beats[at].At) < runner.Missing && beats[at].Serving {
 		return admin.NewProblem(http.StatusConflict, "edge_alive", "edge %s was heard of %s ago and takes calls; stop it first", edge, s.Now.Sub(beats[at].At).Round(time.Millisecond))
 	}
-	if err := f.o.Runner.DeclareOff(ctx, by.Name, id, d.Reason, d.Stopped); err != nil {
-		return refuse(err)
+	if err := f.opts.Runner.DeclareOff(ctx, by.Name, id, d.Reason, d.Stopped); err != nil {
+		return refusal(err)
 	}
-	removing, cancel := context.WithTimeout(ctx, actWithin/2)
+	removing, cancel := context.WithTimeout(ctx, change.Timeout/2)
 	defer cancel()
-	_, err = f.o.Runner.Remove(removing, by.Name)
-	f.said.once(f.log, "removing edges that were declared off", err)
+	_, err = f.opts.Runner.Remove(removing, by.Name)
+	f.store.Log().Failure("cannot remove edges that were declared off", err)
 	return nil
 }
 
-// meant is the edge that a person speaks of: by its identity, or by the name that people
-// gave it, which then is the one that others miss.
-func meant(name string, s *ledger.Status, beats []runner.Beat) (cutover.MemberID, error) {
+// resolveEdge returns the edge with the given identity, or else the missing edge with that name.
+func resolveEdge(name string, s *ledger.Status, beats []runner.Beat) (cutover.MemberID, error) {
 	known := map[cutover.MemberID]bool{} // whether it is missed
 	for _, rev := range []*cutover.Revision{s.Committed, s.Pending} {
 		if rev != nil {
 			for _, m := range rev.Members {
-				known[m] = !has(s.Off, m)
+				known[m] = !slices.Contains(s.Off, m)
 			}
 		}
 	}
@@ -180,7 +167,7 @@ func meant(name string, s *ledger.Status, beats []runner.Beat) (cutover.MemberID
 		known[o.Member] = true
 	}
 	for i := range beats {
-		known[beats[i].Edge] = known[beats[i].Edge] && s.Now.Sub(beats[i].At) > missing
+		known[beats[i].Edge] = known[beats[i].Edge] && s.Now.Sub(beats[i].At) > runner.Missing
 	}
 	if _, whole := known[cutover.MemberID(name)]; whole {
 		return cutover.MemberID(name), nil
@@ -206,11 +193,19 @@ func meant(name string, s *ledger.Status, beats []runner.Beat) (cutover.MemberID
 }
 
 // InitChain implements admin.Fleet.
-func (f *fleetService) InitChain(ctx context.Context, by admin.Person, reason string) (admin.Chain, error) {
-	if err := f.o.Runner.Begin(ctx, by.Name); err != nil {
-		return admin.Chain{}, refuse(err)
+func (f Office) InitChain(ctx context.Context, by admin.Person, reason string) (admin.Chain, error) {
+	if err := f.opts.Runner.Begin(ctx, by.Name); err != nil {
+		return admin.Chain{}, refusal(err)
 	}
-	_, err := f.o.Chain.Note(ctx, "", ledger.Note{Kind: "chain_begun", Who: by.Name, Detail: detail(map[string]any{"reason": reason})})
-	f.said.once(f.log, "noting why a chain was begun", err)
+	err := f.store.Journal().Append(ctx, ledger.Note{Kind: "chain_begun", Who: by.Name, Detail: docstore.Detail(docstore.Fields{"reason": reason})})
+	f.store.Log().Failure("cannot record why the chain was started", err)
 	return f.Chain(ctx)
+}
+
+func pendingView(s *ledger.Status) *admin.Pending {
+	view := &admin.Pending{RevisionRef: admin.RevisionRef{ID: string(s.Pending.ID), Number: s.Pending.Number, Since: s.Proposed}, Proposer: s.Proposer, Deadline: s.Deadline, Differs: s.Differs}
+	for _, m := range s.Waiting {
+		view.Waiting = append(view.Waiting, string(m))
+	}
+	return view
 }

@@ -19,7 +19,7 @@ func TestWhichEdgeIsMeant(t *testing.T) {
 		"edge-2": "edge-2~old", "edge-2~new": "edge-2~new", "edge-1~1": "edge-1~1", "edge-3~off": "edge-3~off",
 		"edge-1": "", "edge-3": "", "edge-4": "", "edge": "", "edge-9~x": "",
 	} {
-		if id, err := meant(name, s, beats); string(id) != want || (err == nil) != (want != "") {
+		if id, err := resolveEdge(name, s, beats); string(id) != want || (err == nil) != (want != "") {
 			t.Errorf("%s is %q, want %q: %v", name, id, want, err)
 		}
 	}

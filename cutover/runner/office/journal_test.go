@@ -25,7 +25,7 @@ func TestAPlanDoesNotChangeWhatTheWorldSaid(t *testing.T) {
 "losing_provider":"north","gaining_provider":"speakops","customer_assignment":"cust-1","foc":{"version":"3","due":"2031-03-03T10:00"}}}`
 	_, err := h.Plan(t.Context(), anna, admin.PlanFile{Text: text})
 	var p *admin.Problem
-	if !errors.As(err, &p) || p.Status != http.StatusConflict || !strings.Contains(p.Detail, "another foc") || !strings.Contains(p.Detail, "foc_received") {
+	if !errors.As(err, &p) || p.Status != http.StatusConflict || !strings.Contains(p.Detail, "a different foc") || !strings.Contains(p.Detail, "foc_received") {
 		t.Fatalf("%v", err)
 	}
 	if got := h.order().FOC; got.Version != "2" || !got.Due.Same(before) {
@@ -54,30 +54,30 @@ func TestAPlanDoesNotChangeWhatTheWorldSaid(t *testing.T) {
 func TestTheFirstCallIsThatOfTheLastStep(t *testing.T) {
 	flip := time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC)
 	back := flip.Add(time.Minute)
-	var all journalIndex
+	all := newJournalIndex(nil)
 	why := ""
 	tell := func(edge string, step time.Time, after time.Duration) {
 		detail, err := json.Marshal(map[string]any{"edge": edge, "call": "call-" + edge, "step": step, "after_us": after.Microseconds(), "outcome": why})
 		if err != nil {
 			t.Fatal(err)
 		}
-		all.take(&ledger.Entry{ID: "1-1", Fields: [][2]string{{"kind", runner.FirstCall}, {"cutover", "c-1"}, {"detail", string(detail)}}})
+		all.add(&ledger.Entry{ID: "1-1", Fields: [][2]string{{"kind", runner.FirstCall}, {"cutover", "c-1"}, {"detail", string(detail)}}}, false)
 	}
 	why = "gateways_failed"
 	tell("edge-4", flip, time.Millisecond)
-	if c, ok := all.firstCall("c-1"); !ok || c.Failed != why {
+	if c, ok := all.firstCalls["c-1"]; !ok || c.Failed != why {
 		t.Errorf("%+v", c)
 	}
 	why = ""
 	tell("edge-1", flip, 300*time.Millisecond)
 	tell("edge-2", flip, 8*time.Millisecond)
 	tell("edge-3", flip, 20*time.Millisecond)
-	if c, ok := all.firstCall("c-1"); !ok || c.Edge != "edge-2" || c.Call != "call-edge-2" || !c.At.Equal(flip.Add(8*time.Millisecond)) {
+	if c, ok := all.firstCalls["c-1"]; !ok || c.Edge != "edge-2" || c.Call != "call-edge-2" || !c.At.Equal(flip.Add(8*time.Millisecond)) {
 		t.Errorf("%+v", c)
 	}
 	tell("edge-3", back, time.Second)
 	tell("edge-1", flip, time.Millisecond) // late news of the step before
-	if c, _ := all.firstCall("c-1"); c.Edge != "edge-3" || !c.At.Equal(back.Add(time.Second)) {
+	if c, _ := all.firstCalls["c-1"]; c.Edge != "edge-3" || !c.At.Equal(back.Add(time.Second)) {
 		t.Errorf("%+v", c)
 	}
 }

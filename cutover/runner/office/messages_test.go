@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/internal/webhook"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
@@ -23,7 +25,7 @@ import (
 type mailer struct {
 	mu    sync.Mutex
 	away  bool
-	got   []customerMessage
+	got   []orders.Delivery
 	tries int
 	wrong []string
 }
@@ -33,7 +35,7 @@ func (m *mailer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer m.mu.Unlock()
 	m.tries++
 	body, _ := io.ReadAll(r.Body)
-	var msg customerMessage
+	var msg orders.Delivery
 	signature := r.Header.Get(webhook.SignatureHeader)
 	at, _, _ := strings.Cut(strings.TrimPrefix(signature, "t="), ",")
 	seconds, _ := json.Number(at).Int64()
@@ -111,9 +113,9 @@ func TestCustomersAreTold(t *testing.T) {
 	to := httptest.NewServer(m)
 	defer to.Close()
 	h := newFixture(t)
+	h.startsAnew()
 	h.must(h.SetMessages(Messages{URL: to.URL, Secret: []byte("between us")}))
 	defer func() { _ = h.SetMessages(Messages{}) }()
-	h.startsAnew()
 	stop := h.goes(h.Run)
 	h.hears(`{"event":"account_checked","state":"pending"}`)
 	if m.tried() != 0 {
@@ -167,24 +169,23 @@ func TestMessagesOfAnOrderThatIsOverAreBroughtUpToDate(t *testing.T) {
 		defer to.Close()
 		h := newFixture(t)
 		h.startsAnew()
-		p, err := h.orders.read(t.Context(), "o-1")
+		p, err := h.db.orders.read(t.Context(), "o-1")
 		h.must(err)
 		p.Value.Order.PortingState = state
-		p, err = h.orders.write(t.Context(), p, p.Value, ledger.Note{})
+		p, err = h.db.orders.write(t.Context(), p, p.Value, ledger.Note{})
 		h.must(err)
 		tell := func(contact string, made []order.Message) {
 			t.Helper()
-			d, err := h.details.read(t.Context(), "o-1")
+			d, err := h.db.details.read(t.Context(), "o-1")
 			h.must(err)
-			_, err = h.details.write(t.Context(), d, order.Details{Contact: &order.Contact{Address: contact}}, ledger.Note{})
+			_, err = h.db.details.write(t.Context(), d, order.Details{Contact: &order.Contact{Address: contact}}, ledger.Note{})
 			h.must(err)
-			all, err := h.messages.read(t.Context(), "o-1")
+			all, err := h.db.messages.read(t.Context(), "o-1")
 			h.must(err)
-			_, err = h.messages.write(t.Context(), all, messagesDoc{made, uint64(p.Revision) - 1}, ledger.Note{})
+			_, err = h.db.messages.write(t.Context(), all, orders.Outbox{Messages: made, OrderRevision: uint64(p.Revision) - 1}, ledger.Note{})
 			h.must(err)
-			hook := h.customers.Load()
 			for range 3 {
-				h.must((&messenger{h.edge}).tellCustomers(t.Context(), hook, "messages"))
+				h.must(h.orders.Messenger().Deliver(t.Context(), &docstore.Pass{}))
 			}
 		}
 		h.must(h.SetMessages(Messages{URL: to.URL, Secret: []byte("between us")}))
@@ -223,9 +224,9 @@ func TestDetailsOfAnOrder(t *testing.T) {
 	for id, of := range map[string]order.ID{"o-2": "o-3", "o-3": "o-2", "o-4": "o-gone"} { // a circle, and a part of an order that was deleted
 		other := *h.order()
 		other.ID = order.ID(id)
-		_, err := h.orders.write(t.Context(), document[orderDoc]{ID: id, Revision: ledger.Absent}, orderDoc{Order: other}, ledger.Note{})
+		_, err := h.db.orders.write(t.Context(), orders.Order{ID: id, Revision: ledger.Absent}, orders.OrderData{Order: other}, ledger.Note{})
 		h.must(err)
-		_, err = h.details.write(t.Context(), document[order.Details]{ID: id, Revision: ledger.Absent}, order.Details{PartOf: of}, ledger.Note{})
+		_, err = h.db.details.write(t.Context(), docstore.Doc[order.Details]{ID: id, Revision: ledger.Absent}, order.Details{PartOf: of}, ledger.Note{})
 		h.must(err)
 	}
 	for _, of := range []order.ID{"o-2", "o-4"} {
@@ -234,7 +235,7 @@ func TestDetailsOfAnOrder(t *testing.T) {
 		}
 	}
 	h.must(h.DeleteOrder(t.Context(), anna, "o-1", "twice"))
-	if p, err := h.details.read(t.Context(), "o-1"); err != nil || p.there() {
+	if p, err := h.db.details.read(t.Context(), "o-1"); err != nil || p.Exists() {
 		t.Errorf("%+v %v", p, err)
 	}
 }

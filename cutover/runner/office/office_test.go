@@ -19,6 +19,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/clock"
+	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/cutover/runner"
@@ -40,9 +41,12 @@ type fixture struct {
 	rdb    *redis.Client
 	table  *routing.Table
 	due    time.Time     // of the commitment, as it was first planned
-	halted *cutoverState // as an edge knows it that was halted
+	halted *change.State // as an edge knows it that was halted
 	more   string        // of the plan, in JSON
-	tells  atomic.Pointer[*tester]
+	tells  atomic.Pointer[func(*runner.Beat)]
+	o      Options      // of the office as it was last opened
+	skew   atomic.Int64 // added to the time of the office's workers
+	db     rawDocuments
 	stop   func() // what the office does by itself, where a test may end it
 }
 
@@ -87,7 +91,7 @@ func newFixture(t *testing.T) *fixture {
 		Tells: func(b *runner.Beat) {
 			b.Routes = map[routing.RouteID]runner.RouteHealth{"old": {Alive: 1, Of: 1}, "new": {Alive: 1, Of: 1}}
 			if t := h.tells.Load(); t != nil {
-				(*t).TellTests(b)
+				(*t)(b)
 			}
 		}})
 	if err != nil {
@@ -96,13 +100,12 @@ func newFixture(t *testing.T) *fixture {
 	old := &routing.Route{ID: "old", Authority: routing.Legacy, Target: routing.DirectSIP, Gateways: []routing.Gateway{{ID: "l1"}}}
 	fresh := &routing.Route{ID: "new", Authority: routing.SpeakOps, Gateways: []routing.Gateway{{ID: "s1", Index: 1}}}
 	h.run = r
-	h.Office, err = New(Options{Runner: r, Chain: chain, Clock: c, Table: table, Log: slog.New(slog.DiscardHandler), Bus: h.bus, Every: 20 * time.Millisecond,
+	h.db = openRaw(chain, r)
+	h.o = Options{Runner: r, Chain: chain, Clock: c, Table: table, Log: slog.New(slog.DiscardHandler), Bus: h.bus, Every: 20 * time.Millisecond,
 		World: func() routing.World {
 			return routing.World{Table: table, Routes: map[routing.RouteID]*routing.Route{"old": old, "new": fresh}, Legacy: old, SpeakOps: fresh, Schedules: r.Schedule, HoldFor: time.Second}
-		}})
-	if err != nil {
-		t.Fatal(err)
-	}
+		}}
+	h.reopen()
 	h.goes(r.Run)
 	t.Cleanup(func() { _ = r.Close() })
 	h.until("a member", func() bool { ok, _ := r.Serves(); return ok })
@@ -167,7 +170,7 @@ func (h *fixture) plansIn(mode string, at time.Time) {
 
 func (h *fixture) order() *order.Order {
 	h.t.Helper()
-	p, err := h.orders.read(h.t.Context(), "o-1")
+	p, err := h.db.orders.read(h.t.Context(), "o-1")
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -179,7 +182,7 @@ func (h *fixture) begun(proposes bool, at time.Time) cutover.RevisionID {
 	h.t.Helper()
 	h.plans(at)
 	rev := runner.NewRevisionID()
-	if _, _, err := h.record(h.t.Context(), "anna", "o-1", order.ArmStarted{Cutover: "c-1", Revision: rev, Purpose: order.Arrive, FOC: "2"}); err != nil {
+	if _, _, err := h.orders.Record(h.t.Context(), "anna", "o-1", order.ArmStarted{Cutover: "c-1", Revision: rev, Purpose: order.Arrive, FOC: "2"}); err != nil {
 		h.t.Fatal(err)
 	}
 	if proposes {
@@ -187,9 +190,9 @@ func (h *fixture) begun(proposes bool, at time.Time) cutover.RevisionID {
 		if err != nil {
 			h.t.Fatal(err)
 		}
-		d, err := h.state(h.t.Context(), "c-1")
+		d, err := h.changes.State(h.t.Context(), "c-1")
 		if err == nil {
-			_, err = h.run.Begins(runner.Named(h.t.Context(), rev), "anna", d.p().Cutover(list.ID(), list.Len()), list)
+			_, err = h.run.Apply(h.t.Context(), rev, "anna", runner.ArmEdit(d.Plan().Cutover(list.ID(), list.Len()), list))
 		}
 		if err != nil {
 			h.t.Fatal(err)
@@ -234,14 +237,13 @@ func TestAnAnnouncementWaits(t *testing.T) {
 	if l := h.order().Live; l == nil || l.Phase != order.Arming {
 		t.Fatalf("given up at once: %+v", l)
 	}
-	d, err := h.state(t.Context(), "c-1")
+	d, err := h.changes.State(t.Context(), "c-1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	d.status.Now = d.status.Now.Add(2 * forgotten)
-	h.until("the journal to be read", h.index.caughtUp)
-	d.order.Revision -= ledger.Expect(2 * forgotten.Microseconds()) // written long ago
-	if n, err := h.outcome(t.Context(), d, answer{}); err != nil || n == nil || order.EventName(n.event) != "arm_failed" {
+	d.Status.Now = d.Status.Now.Add(2 * change.RequestTTL)
+	d.OrderDoc.Revision -= ledger.Expect(2 * change.RequestTTL.Microseconds()) // written long ago
+	if n, err := h.changes.NextOutcome(t.Context(), d); err != nil || n == nil || order.EventName(n.Event) != "arm_failed" {
 		t.Errorf("%+v %v", n, err)
 	}
 }
@@ -249,7 +251,7 @@ func TestAnAnnouncementWaits(t *testing.T) {
 // An approval is for one proposal, by another person, and an edit voids it.
 func TestApprovalsAreBoundToWhatWasRead(t *testing.T) {
 	h := newFixture(t)
-	h.rules.Store(&rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
+	h.changes.SetRules(change.Rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
 	at := time.Now().Add(time.Hour).Truncate(time.Second)
 	h.plans(at)
 	ctx := t.Context()

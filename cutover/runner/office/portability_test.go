@@ -6,10 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover/internal/carrier"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/integration/carriersim"
-	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -32,7 +31,7 @@ func TestCanWeTakeThisNumberOver(t *testing.T) {
 	if blocked.Portable != "no" || strings.Join(blocked.Blocks, "") != "No coverage" || len(blocked.Brings) > 0 {
 		t.Errorf("%+v", blocked)
 	}
-	if ordered.ServedBy != "north" || len(ordered.Blocks) != 1 || !strings.Contains(ordered.Blocks[0], "order o-1 has it already") {
+	if ordered.ServedBy != "north" || len(ordered.Blocks) != 1 || !strings.Contains(ordered.Blocks[0], "already in order o-1") {
 		t.Errorf("%+v", ordered)
 	}
 	if !strings.Contains(tollFree.Process, "RespOrg") {
@@ -48,24 +47,12 @@ func TestCanWeTakeThisNumberOver(t *testing.T) {
 		}
 	}
 	var wrong order.Mistakes
-	if _, err := numbersIn([]string{"+12025550100", "2025550101"}); !errors.As(err, &wrong) || !strings.HasPrefix(wrong.Error(), "numbers[1]: ") {
+	if _, err := orders.ParseNumbers([]string{"+12025550100", "2025550101"}); !errors.As(err, &wrong) || !strings.HasPrefix(wrong.Error(), "numbers[1]: ") {
 		t.Errorf("%v", err)
 	}
 	theirs.Fail(carriersim.Busy{Status: 503})
 	var p *admin.Problem
 	if _, err := h.Portability(t.Context(), admin.PortabilityCheck{Numbers: []string{"+13125550100"}}); !errors.As(err, &p) || p.Because != "carrier_away" {
 		t.Errorf("in maintenance: %v", err)
-	}
-}
-
-// What one carrier knows of a number itself holds for all of them; whether each takes it does not.
-func TestCarriersKnowTheSameNumber(t *testing.T) {
-	const n = 13125550100
-	all := []carrier.Answers{{n: {Known: true, Yes: true}}, {n: {Known: true, Serves: "Cell One", Type: routing.Mobile, Account: true}}, {n: {}}}
-	share(all, n)
-	for i, answers := range all {
-		if p := answers[n]; p.Serves != "Cell One" || p.Type != routing.Mobile || !p.Account || p.Yes != (i == 0) || p.Known != (i < 2) {
-			t.Errorf("%d: %+v", i, p)
-		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/cutover/portout"
 	"github.com/speakops/sipedge/integration/carriersim"
@@ -39,7 +40,7 @@ func TestARequestAppearsByItself(t *testing.T) {
 	}
 	h.until("people to be told", func() bool { return slices.Equal(h.pages(), []string{"port_out_unanswered"}) })
 
-	(*h.sources.Load())["telnyx"].seal = carrier.Seal{Kind: "sinch", Key: "hook"} // its signatures have a test of their own
+	h.account("telnyx").Seal = carrier.Seal{Kind: "sinch", Key: "hook"} // its signatures have a test of their own
 	ring := func() {
 		t.Helper()
 		asked := theirs.Listed()
@@ -80,9 +81,7 @@ func TestARequestIsKnownAlready(t *testing.T) {
 	old := carrier.PortOut{ID: "5a1e0f00", At: "kept", Numbers: h.order().Numbers, Received: time.Now().AddDate(0, 0, -20)}
 	one := carrier.PortOut{ID: "0ccc7b54", At: "wanted", Numbers: h.order().Numbers, Received: time.Now()}
 	for _, theirs := range []*carrier.PortOut{&old, &one, &one} {
-		known, err := h.portOuts.all(t.Context())
-		h.must(err)
-		h.must(h.heard(t.Context(), "telnyx", "telnyx", theirs, known))
+		h.must(h.portOuts.Observe(t.Context(), "telnyx", "telnyx", theirs))
 	}
 	if o, err := h.RefusePortOut(t.Context(), anna, "o-1", admin.RefusingPortOut{Reason: "pin_wrong"}); err != nil || o.PortOut.State != "refused" || len(theirs.Changed()) != 1 {
 		t.Errorf("%+v %v %v", o.PortOut, theirs.Changed(), err)
@@ -99,12 +98,10 @@ func TestARequestIsWrittenDownTwice(t *testing.T) {
 	h.follows("telnyx")
 	h.servesNumbers(nil)
 	theirs := carrier.PortOut{ID: "0ccc7b54", At: "wanted", Numbers: order.Numbers{12025550000}, Received: time.Now()}
-	hear := func() (known []document[portout.Request]) {
+	hear := func() (known []docstore.Doc[portout.Request]) {
 		t.Helper()
-		known, err := h.portOuts.all(t.Context())
-		h.must(err)
-		h.must(h.heard(t.Context(), "telnyx", "telnyx", &theirs, known))
-		known, err = h.portOuts.all(t.Context())
+		h.must(h.portOuts.Observe(t.Context(), "telnyx", "telnyx", &theirs))
+		known, err := h.db.portOuts.all(t.Context())
 		h.must(err)
 		return known
 	}
@@ -130,42 +127,9 @@ func TestARequestForNothingPages(t *testing.T) {
 	h := newFixture(t)
 	h.follows("telnyx")
 	h.servesNumbers(nil)
-	err := h.heard(t.Context(), "telnyx", "telnyx", &carrier.PortOut{ID: "0ccc7b54", At: "wanted", Received: time.Now()}, nil)
+	err := h.portOuts.Observe(t.Context(), "telnyx", "telnyx", &carrier.PortOut{ID: "0ccc7b54", At: "wanted", Received: time.Now()})
 	if err == nil || !slices.Equal(h.pages(), []string{"port_out_unanswered"}) {
 		t.Errorf("%v; people were told of %v", err, h.pages())
-	}
-}
-
-// A request for numbers that were wanted before is another one: it gets an order, and people
-// hear of it.
-func TestARequestIsNotAnOlderOne(t *testing.T) {
-	came := time.Date(2026, 3, 3, 16, 0, 0, 0, time.UTC)
-	open := portout.Request{Carrier: "telnyx", Received: came, Until: order.Wall{UTC: came.Add(24 * time.Hour)}}
-	named, gone, told, telling := open, open, open, open
-	named.ID, gone.Gone = "r-1", came
-	told.Answer, telling.Answer = &portout.Answer{Told: came}, &portout.Answer{}
-	for _, c := range []struct {
-		name  string
-		r     portout.Request
-		at    portout.Standing
-		hours int
-		want  bool
-	}{
-		{"written down a day late", open, portout.Wanted, -24, true},
-		{"written down before the carrier lists it", open, portout.Wanted, 1, true},
-		{"its answer waits for the carrier's name of it", telling, portout.Wanted, 0, true},
-		{"weeks older", open, portout.Wanted, -24 * 20, false},
-		{"after the end of the first one", open, portout.Wanted, 25, false},
-		{"refused before", open, portout.Kept, -1, false},
-		{"let go before", open, portout.Going, -1, false},
-		{"the one here has the carrier's name", named, portout.Wanted, 0, false},
-		{"the one here is answered", told, portout.Wanted, 0, false},
-		{"the one here is gone", gone, portout.Wanted, 0, false},
-	} {
-		theirs := carrier.PortOut{ID: "r-2", At: c.at, Received: came.Add(time.Duration(c.hours) * time.Hour)}
-		if got := mayBe(&c.r, &theirs); got != c.want {
-			t.Errorf("%s: %v", c.name, got)
-		}
 	}
 }
 
@@ -176,7 +140,7 @@ func TestARequestThatMakesNoOrder(t *testing.T) {
 	h.servesNumbers(nil)
 	one := carrier.PortOut{ID: "r-9", At: "wanted", Numbers: order.Numbers{12025550000, 442079460000}, Received: time.Now()}
 	for range 2 {
-		if err := h.heard(t.Context(), "telnyx", "telnyx", &one, nil); err == nil || !strings.Contains(err.Error(), "mistakes") {
+		if err := h.portOuts.Observe(t.Context(), "telnyx", "telnyx", &one); err == nil || !strings.Contains(problem(err).Error(), "is invalid") {
 			t.Errorf("%v", err)
 		}
 	}

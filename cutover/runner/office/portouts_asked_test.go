@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/speakops/sipedge/cutover/internal/carrier"
+	"github.com/speakops/sipedge/cutover/internal/portouts"
 	"github.com/speakops/sipedge/integration/carriersim"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
@@ -18,8 +18,8 @@ import (
 func (h *fixture) asksBandwidth() (calls func(body string) string) {
 	h.t.Helper()
 	h.follows("bandwidth")
-	(*h.sources.Load())["bandwidth"].seal = carrier.Seal{Kind: "bandwidth", User: "bandwidth", Key: "hook"}
-	server := httptest.NewServer(h.CarrierHooks())
+	h.o.Carriers[0].HookUser, h.o.Carriers[0].HookKey = "bandwidth", "hook" // for the next time that the office is opened
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.CarrierHooks().ServeHTTP(w, r) }))
 	h.t.Cleanup(server.Close)
 	return func(body string) string {
 		r, err := http.NewRequestWithContext(h.t.Context(), "POST", server.URL+"/v1/carriers/bandwidth/webhook", strings.NewReader(body))
@@ -90,7 +90,10 @@ func TestNobodyAnswersACarrier(t *testing.T) {
 	h := newFixture(t)
 	calls := h.asksBandwidth()
 	h.servesNumbers(nil)
-	h.asking.Store(maxAsked) // so many others wait that this one does not
+	for i := range portouts.MaxWaiting { // so many others wait that the next ones do not
+		go calls(carriersim.PortOutQuestion("PON7", "1111", "+12025550000"))
+		h.until("a question to wait", func() bool { return h.portOuts.Waiting() > i })
+	}
 	for _, pin := range []string{"1111", "1111", "2222"} {
 		if got := calls(carriersim.PortOutQuestion("PON7", pin, "+12025550000")); got != "" {
 			t.Errorf("a reply: %q", got)
@@ -99,8 +102,8 @@ func TestNobodyAnswersACarrier(t *testing.T) {
 	if all, err := h.Orders(t.Context()); err != nil || len(all) != 2 { // with another PIN it is another question
 		t.Errorf("%+v %v", all, err)
 	}
-	if h.asking.Load() != maxAsked {
-		t.Errorf("%d wait", h.asking.Load())
+	if h.portOuts.Waiting() != portouts.MaxWaiting {
+		t.Errorf("%d wait", h.portOuts.Waiting())
 	}
 }
 

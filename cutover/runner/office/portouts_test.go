@@ -9,22 +9,24 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/cutover/internal/change"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/cutover/portout"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-// carriers is a carrier with an API.
-type carriers struct {
+// carrierAPI is a carrier with an API.
+type carrierAPI struct {
 	mu    sync.Mutex
 	fails []error // what it answers, before it takes an answer
 	told  []string
 }
 
-func (c *carriers) Reaches(name string) bool { return name == "telnyx" }
+func (c *carrierAPI) Reaches(name string) bool { return name == "telnyx" }
 
-func (c *carriers) Tell(_ context.Context, r *portout.Request) error {
+func (c *carrierAPI) Tell(_ context.Context, r *portout.Request) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.told = append(c.told, r.ID+" "+string(r.Answer.Reason))
@@ -37,7 +39,7 @@ func (c *carriers) Tell(_ context.Context, r *portout.Request) error {
 }
 
 // servesNumbers makes the fixture's numbers ones that were ported to us long ago.
-func (h *fixture) servesNumbers(c *carriers) {
+func (h *fixture) servesNumbers(c *carrierAPI) {
 	h.t.Helper()
 	var all []routing.Number
 	h.table.Range(func(n routing.Number) bool { all = append(all, n); return true })
@@ -48,9 +50,9 @@ func (h *fixture) servesNumbers(c *carriers) {
 	if c != nil {
 		h.o.PortOuts = c
 	}
-	was := h.rules.Load()
+	was := h.changes.Rules()
 	h.writes(time.Hour)
-	h.rules.Store(was)
+	h.changes.SetRules(was)
 	h.goes(h.Run)
 }
 
@@ -80,7 +82,7 @@ func (h *fixture) pages() (all []string) {
 
 // A request makes its order; a refusal reaches the carrier, and the numbers are settled again.
 func TestANumberIsRefused(t *testing.T) {
-	h, c := newFixture(t), &carriers{}
+	h, c := newFixture(t), &carrierAPI{}
 	h.servesNumbers(c)
 	o := h.wanted("telnyx", "")
 	if o.Kind != "port_out" || o.Count != 3 || o.PortingState != "port_out_pending" || o.LosingProvider != "speakops" || o.PortOut.State != "open" || !slices.Contains(o.PortOut.Reasons, "pin_wrong") {
@@ -122,7 +124,7 @@ func TestARequestFollowsAPortThatSettles(t *testing.T) {
 // Two people let a number go, and nobody claims that a carrier knows who was never told.
 func TestANumberIsReleased(t *testing.T) {
 	h := newFixture(t)
-	h.rules.Store(&rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
+	h.changes.SetRules(change.Rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
 	h.servesNumbers(nil)
 	h.wanted("north", time.Now().Add(48*time.Hour).UTC().Format(time.RFC3339))
 	o, err := h.ReleasePortOut(t.Context(), anna, "o-1", admin.ReleasingPortOut{})
@@ -141,7 +143,7 @@ func TestANumberIsReleased(t *testing.T) {
 
 // What a carrier does not take is open again, and people are told.
 func TestACarrierDoesNotTakeAnAnswer(t *testing.T) {
-	h, c := newFixture(t), &carriers{fails: []error{&portout.NotTakenError{Carrier: "telnyx", Why: "the PIN is right"}, errors.New("503")}}
+	h, c := newFixture(t), &carrierAPI{fails: []error{&portout.NotTakenError{Carrier: "telnyx", Why: "the PIN is right"}, errors.New("503")}}
 	h.servesNumbers(c)
 	h.wanted("telnyx", "")
 	o, err := h.RefusePortOut(t.Context(), anna, "o-1", admin.RefusingPortOut{Reason: "pin_wrong"})
@@ -154,11 +156,11 @@ func TestACarrierDoesNotTakeAnAnswer(t *testing.T) {
 		t.Errorf("the carrier was away: %+v %+v %v", o, o.PortOut, err)
 	}
 	// Another edge tells it later.
-	r, err := h.portOuts.read(t.Context(), "o-1")
+	r, err := h.db.portOuts.read(t.Context(), "o-1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := h.bring(t.Context(), reconcilerName, r); err != nil {
+	if err := h.portOuts.Deliver(t.Context(), docstore.System, r); err != nil {
 		t.Fatal(err)
 	}
 	if o, err = h.Order(t.Context(), "o-1"); err != nil || o.PortOut.State != "refused" || o.PortingState != "settled" {
@@ -169,7 +171,7 @@ func TestACarrierDoesNotTakeAnAnswer(t *testing.T) {
 // A request that is written down twice keeps its answer until the carrier has it. Another one
 // has an order of its own until then.
 func TestARequestIsEnteredAgain(t *testing.T) {
-	h, c := newFixture(t), &carriers{fails: []error{errors.New("503")}}
+	h, c := newFixture(t), &carrierAPI{fails: []error{errors.New("503")}}
 	h.servesNumbers(c)
 	first := h.wanted("telnyx", "")
 	h.until("people to be told", func() bool { return len(h.pages()) == 1 })
@@ -184,9 +186,9 @@ func TestARequestIsEnteredAgain(t *testing.T) {
 	if o := h.wanted("telnyx", ""); o.PortOut.State != "telling" || o.PortOut.Reason != "pin_wrong" || o.PortOut.Until != first.PortOut.Until || o.Count != 3 {
 		t.Errorf("%+v %+v", o, o.PortOut)
 	}
-	r, err := h.portOuts.read(t.Context(), "o-1")
+	r, err := h.db.portOuts.read(t.Context(), "o-1")
 	h.must(err)
-	h.must(h.bring(t.Context(), reconcilerName, r))
+	h.must(h.portOuts.Deliver(t.Context(), docstore.System, r))
 	if o, err := h.Order(t.Context(), "o-1"); err != nil || o.PortOut.State != "refused" || o.PortingState != "settled" {
 		t.Errorf("%+v %+v %v", o, o.PortOut, err)
 	}

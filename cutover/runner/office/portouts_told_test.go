@@ -57,21 +57,19 @@ func TestWhatACrashLeavesUntold(t *testing.T) {
 	h.until("the first reminder", func() bool { return len(h.pages()) == 1 })
 	crashing := func(kind string) context.Context { return context.WithValue(t.Context(), untoldKey{}, kind) }
 
-	p, err := h.portOuts.read(t.Context(), "o-1")
+	p, err := h.db.portOuts.read(t.Context(), "o-1")
 	h.must(err)
-	if err := h.remind(crashing("order.port_out_unanswered"), p, portout.HalfTime); err == nil {
+	if err := h.portOuts.Remind(crashing("order.port_out_unanswered"), p, portout.HalfTime); err == nil {
 		t.Error("the reminder has reached the store")
 	}
-	if p, err = h.portOuts.read(t.Context(), "o-1"); err != nil || p.Value.Reminded != portout.Arrived {
+	if p, err = h.db.portOuts.read(t.Context(), "o-1"); err != nil || p.Value.Reminded != portout.Arrived {
 		t.Errorf("nobody has heard of reminder %d: %v", p.Value.Reminded, err)
 	}
 
 	theirs := carrier.PortOut{ID: "r-1", At: portout.Gone, Numbers: h.order().Numbers, Received: time.Now()}
 	const kind = "order.port_out_lost"
 	for i, ctx := range []context.Context{crashing(kind), t.Context(), t.Context()} {
-		known, err := h.portOuts.all(t.Context())
-		h.must(err)
-		if err := h.heard(ctx, "telnyx", "telnyx", &theirs, known); (err != nil) != (i == 0) {
+		if err := h.portOuts.Observe(ctx, "telnyx", "telnyx", &theirs); (err != nil) != (i == 0) {
 			t.Errorf("%d: %v", i, err)
 		}
 	}

@@ -1,87 +1,111 @@
 package office
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
 
+	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
+	"github.com/speakops/sipedge/cutover/internal/carriersync"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
+	"github.com/speakops/sipedge/cutover/internal/portouts"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/routing/feed"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
-// problem turns an error of the rooms below into an answer for people.
+// statusOf maps the codes of domain errors to HTTP. The others are 409 Conflict.
+var statusOf = map[orders.Code]int{
+	orders.Invalid:             http.StatusUnprocessableEntity,
+	orders.NoWriter:            http.StatusForbidden,
+	orders.UnknownOrder:        http.StatusNotFound,
+	orders.UnknownCutover:      http.StatusNotFound,
+	portouts.UnknownRequest:    http.StatusNotFound,
+	carriersync.UnknownCarrier: http.StatusNotFound,
+}
+
+// problemTypes maps the errors of lower layers to API problems. The first match wins.
+var problemTypes = []struct {
+	matches func(error) bool
+	status  int
+	because string
+}{
+	{is[*order.WallError], http.StatusUnprocessableEntity, "invalid"},
+	{is[*order.Refused], http.StatusConflict, "refused"},
+	{is[*order.Disapproved], http.StatusConflict, "not_approved"},
+	{is[*order.OutsideWindow], http.StatusConflict, "outside_window"},
+	{is[*feed.AwayError], http.StatusServiceUnavailable, "store_away"},
+	{is[*ledger.UnrecoveredError], http.StatusServiceUnavailable, "store_unrecovered"},
+	{is[*ledger.EmptyError], http.StatusConflict, "no_chain"},
+	{is[*ledger.ExistsError], http.StatusConflict, "chain_exists"},
+	{is[*ledger.PendingError], http.StatusConflict, "revision_pending"},
+	{is[*ledger.ConflictError], http.StatusConflict, "conflict"},
+	{is[*ledger.OverlapError], http.StatusConflict, "number_in_cutover"},
+	{is[*docstore.UnreadableError], http.StatusInternalServerError, "document_unreadable"},
+}
+
+func is[E error](err error) bool {
+	_, ok := errors.AsType[E](err)
+	return ok
+}
+
+// problem translates an error for the API. It returns an unknown error as it is.
 func problem(err error) error {
 	if err == nil {
 		return nil
 	}
-	var (
-		p           *admin.Problem
-		mistakes    order.Mistakes
-		refused     *order.Refused
-		disapproved *order.Disapproved
-		outside     *order.OutsideWindow
-		wall        *order.WallError
-		away        *feed.AwayError
-		unrecovered *ledger.UnrecoveredError
-		empty       *ledger.EmptyError
-		pending     *ledger.PendingError
-		conflict    *ledger.ConflictError
-		exists      *ledger.ExistsError
-		overlap     *ledger.OverlapError
-	)
-	say := func(status int, because string) error { return admin.NewProblem(status, because, "%s", err) }
-	switch {
-	case errors.As(err, &p):
+	if p, ok := errors.AsType[*admin.Problem](err); ok {
 		return p
-	case errors.As(err, &mistakes):
+	}
+	if e, ok := errors.AsType[*orders.Error](err); ok {
+		p := admin.NewProblem(cmp.Or(statusOf[e.Code], http.StatusConflict), string(e.Code), "%s", e.Message)
+		if e.Details != nil {
+			p = p.Listing(e.Details)
+		}
+		return p
+	}
+	if mistakes, ok := errors.AsType[order.Mistakes](err); ok {
 		all := make([]error, len(mistakes))
 		for i := range mistakes {
 			all[i] = errors.New(mistakes[i].String())
 		}
-		return admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "the document has mistakes; put right what errors lists").Listing(errors.Join(all...))
-	case errors.As(err, &wall):
-		return say(http.StatusUnprocessableEntity, "invalid")
-	case errors.As(err, &refused):
-		return say(http.StatusConflict, "refused")
-	case errors.As(err, &disapproved):
-		return say(http.StatusConflict, "not_approved")
-	case errors.As(err, &outside):
-		return say(http.StatusConflict, "outside_window")
-	case errors.As(err, &away):
-		return say(http.StatusServiceUnavailable, "store_away")
-	case errors.As(err, &unrecovered):
-		return say(http.StatusServiceUnavailable, "store_unrecovered")
-	case errors.As(err, &empty):
-		return say(http.StatusConflict, "no_chain")
-	case errors.As(err, &exists):
-		return say(http.StatusConflict, "chain_exists")
-	case errors.As(err, &pending):
-		return say(http.StatusConflict, "revision_pending")
-	case errors.As(err, &conflict):
-		return say(http.StatusConflict, "conflict")
-	case errors.As(err, &overlap):
-		return say(http.StatusConflict, "number_in_cutover")
-	case errors.Is(err, context.DeadlineExceeded):
-		return admin.NewProblem(http.StatusServiceUnavailable, "too_slow", "the store did not answer in time; ask again")
+		return admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "the document is invalid; fix the listed errors").Listing(errors.Join(all...))
+	}
+	if is[*carriersync.CarrierError](err) {
+		return carrierProblem(err)
+	}
+	for _, t := range problemTypes {
+		if t.matches(err) {
+			return admin.NewProblem(t.status, t.because, "%s", err)
+		}
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return admin.NewProblem(http.StatusServiceUnavailable, "too_slow", "Redis did not respond in time; try again")
 	}
 	return err
 }
 
-// refuse is what a change could not be made for, as the fleet says it.
-func refuse(err error) error {
-	var p *admin.Problem
-	if q := problem(err); errors.As(q, &p) {
+func carrierProblem(err error) error {
+	if later, ok := errors.AsType[*fetch.LaterError](err); ok {
+		when := "later"
+		if later.After > 0 {
+			when = "in " + later.After.String()
+		}
+		return admin.NewProblem(http.StatusServiceUnavailable, "carrier_away", "%s; try again %s", err, when).RetryAfter(later.After)
+	}
+	if refused, ok := errors.AsType[*fetch.RefusedError](err); ok && (refused.Status == http.StatusNotFound || refused.Status == http.StatusGone) {
+		return admin.NewProblem(http.StatusNotFound, "no_carrier_order", "%s", err)
+	}
+	return admin.NewProblem(http.StatusBadGateway, "carrier_answer", "%s", err)
+}
+
+// refusal is like problem for an error from the fleet, where an unknown error is a refusal.
+func refusal(err error) error {
+	if p := problem(err); is[*admin.Problem](p) {
 		return p
 	}
 	return admin.NewProblem(http.StatusConflict, "refused", "%s", err)
-}
-
-func noOrder(id string) error {
-	return admin.NewProblem(http.StatusNotFound, "order_unknown", "there is no order %.80s; cutoverctl orders lists them", id)
-}
-
-func noCutover(id string) error {
-	return admin.NewProblem(http.StatusNotFound, "cutover_unknown", "there is no cutover %.80s; cutoverctl cutovers lists them", id)
 }

@@ -6,24 +6,30 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/cutover/internal/change"
+	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
-	"github.com/speakops/sipedge/cutover/runner"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
 // asksAndDies does what an edge does that crashes before the fleet answers.
-func (h *fixture) asksAndDies(action, at string) request {
+func (h *fixture) asksAndDies(action, at string) {
 	h.t.Helper()
 	shown, err := h.Proposal(h.t.Context(), "c-1", action, at)
 	h.must(err)
-	d, p, err := h.agreed(h.t.Context(), anna, "c-1", order.Action(action), admin.Acting{Digest: shown.Digest}, at)
+	c, err := h.changes.Authorize(h.t.Context(), person(anna), change.Command{Cutover: "c-1", Action: order.Action(action), At: at, Digest: shown.Digest})
 	h.must(err)
-	q, err := h.asks(h.t.Context(), anna, d, &p, "")
+	_, err = h.changes.Propose(h.t.Context(), h.registers(c))
 	h.must(err)
-	_, err = h.propose(runner.Named(h.t.Context(), q.Revision), "anna", d, &p)
-	h.must(err)
-	return q
+}
+
+// registers stores anna's request for a change without proposing it.
+func (h *fixture) registers(c change.Change) change.Batch {
+	h.t.Helper()
+	b := change.NewBatch("anna", c)
+	h.must(h.changes.Register(h.t.Context(), b))
+	return b
 }
 
 // journaled is what the journal says of orders, line by line.
@@ -40,11 +46,11 @@ func (h *fixture) journaled() []string {
 	return all
 }
 
-func (h *fixture) asked() []request {
+func (h *fixture) asked() []orders.Request {
 	h.t.Helper()
-	p, err := h.orders.read(h.t.Context(), "o-1")
+	p, err := h.db.orders.read(h.t.Context(), "o-1")
 	h.must(err)
-	return p.Value.Asked
+	return p.Value.Requests
 }
 
 // An edge may crash after its revision is committed. Another edge then writes the entries
@@ -106,15 +112,13 @@ func TestARefusedArmingIsWrittenDown(t *testing.T) {
 	h.goes(h.Run)
 	h.plans(time.Now().Add(30 * time.Minute).Truncate(time.Second))
 	h.acknowledges()
-	d, err := h.state(t.Context(), "c-1")
+	d, err := h.changes.State(t.Context(), "c-1")
 	h.must(err)
-	p := d.proposal(order.ArmAction)
-	q, err := h.asks(t.Context(), anna, d, &p, "")
-	h.must(err)
+	b := h.registers(change.Change{State: d, Action: order.ArmAction})
 	n, _ := h.table.Get(h.order().Numbers[0])
 	n.RoutingAuthority, n.Revision = routing.SpeakOps, n.Revision+1
 	h.table.Put(n)
-	if _, err := h.propose(runner.Named(t.Context(), q.Revision), "anna", d, &p); err == nil {
+	if _, err := h.changes.Propose(t.Context(), b); err == nil {
 		t.Fatal("the edge takes it")
 	}
 	h.until("the order to be free", func() bool { return h.order().Live == nil })
@@ -132,20 +136,18 @@ func TestAnExceptionOvertakesAnArming(t *testing.T) {
 	h.goes(h.Run)
 	h.plans(time.Now().Add(30 * time.Minute).Truncate(time.Second))
 	h.acknowledges()
-	d, err := h.state(t.Context(), "c-1")
+	d, err := h.changes.State(t.Context(), "c-1")
 	h.must(err)
-	p := d.proposal(order.ArmAction)
-	q, err := h.asks(t.Context(), anna, d, &p, "")
-	h.must(err)
+	b := h.registers(change.Change{State: d, Action: order.ArmAction})
 	_, err = h.Tell(t.Context(), bo, "o-1", []byte(`{"event":"exception_raised","exception":{"kind":"jeopardy","side":"losing","reason":"late"}}`))
 	h.must(err)
 	if l := h.order().Live; l == nil || l.Phase != order.Cancelling {
 		t.Errorf("it may still be armed, and the order says %+v", l)
 	}
-	_, err = h.propose(runner.Named(t.Context(), q.Revision), "anna", d, &p)
+	_, err = h.changes.Propose(t.Context(), b)
 	h.must(err)
 	h.until("the order to be in jeopardy", func() bool { return h.order().PortingState == routing.Jeopardy })
-	h.until("nothing to lie ahead", func() bool { return h.committed().Cutover("c-1") == nil })
+	h.until("nothing to lie ahead", func() bool { return h.run.Pair().Committed.Cutover("c-1") == nil })
 }
 
 // Two people may act at once. What one has cancelled does not flip because the other has
@@ -156,23 +158,20 @@ func TestAMoveDoesNotReviveACancelledCutover(t *testing.T) {
 	h.plans(at)
 	h.acknowledges()
 	h.must(h.acts("arm"))
-	d, err := h.state(t.Context(), "c-1")
+	d, err := h.changes.State(t.Context(), "c-1")
 	h.must(err)
-	move, err := d.proposalOf(moveAction, at.Add(time.Minute).Format(time.RFC3339))
-	h.must(err)
-	q, err := h.asks(t.Context(), anna, d, &move, "")
-	h.must(err)
+	b := h.registers(change.Change{State: d, Action: change.Move, At: at.Add(time.Minute)})
 	cancelled, err := h.run.Cancel(t.Context(), "bo", "c-1")
 	h.must(err)
-	_, _, err = h.record(t.Context(), "bo", "o-1", order.CutoverCancelled{Revision: cancelled.Revision.ID, Cancels: d.live().Revision})
+	_, _, err = h.orders.Record(t.Context(), "bo", "o-1", order.CutoverCancelled{Revision: cancelled.Revision.ID, Cancels: d.Live().Revision})
 	h.must(err)
-	_, err = h.propose(runner.Named(t.Context(), q.Revision), "anna", d, &move)
+	_, err = h.changes.Propose(t.Context(), b)
 	h.must(err)
-	if c := h.committed().Cutover("c-1"); c == nil || len(c.Turns) != 1 {
+	if c := h.run.Pair().Committed.Cutover("c-1"); c == nil || len(c.Turns) != 1 {
 		t.Fatalf("the move came too late for this test: %+v", c)
 	}
-	h.must(h.sweep(t.Context()))
-	if c := h.committed().Cutover("c-1"); c != nil && len(c.Turns) > 0 {
+	h.must(h.sweep())
+	if c := h.run.Pair().Committed.Cutover("c-1"); c != nil && len(c.Turns) > 0 {
 		t.Errorf("a cancelled cutover flips: %+v", c)
 	}
 	if left := h.asked(); len(left) > 0 {
@@ -188,8 +187,8 @@ func TestAnOrderIsUpToDateBeforeItIsTold(t *testing.T) {
 	h.acknowledges()
 	h.must(h.acts("arm"))
 	h.must(h.acts("flip"))
-	flip := h.committed().Cutover("c-1").Last()
-	h.until("the instant to pass", func() bool { return h.certainly(flip) })
+	flip := h.run.Pair().Committed.Cutover("c-1").Last()
+	h.until("the instant to pass", func() bool { return h.changes.Passed(flip) })
 	h.activated()
 	if o := h.order(); o.PortingState != routing.Ported || o.Live.Phase != order.Flipped {
 		t.Errorf("%s %+v", o.PortingState, o.Live)

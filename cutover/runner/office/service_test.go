@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
@@ -14,7 +15,7 @@ import (
 // anna has acknowledged its warnings.
 func twoPeople(t *testing.T, at time.Time) *fixture {
 	h := newFixture(t)
-	h.rules.Store(&rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
+	h.changes.SetRules(change.Rules{Policy: order.Policy{SecondPerson: true, Life: time.Hour}})
 	h.goes(h.Run)
 	h.plans(at)
 	h.acknowledges()

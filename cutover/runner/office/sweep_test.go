@@ -3,17 +3,15 @@ package office
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
-	"github.com/speakops/sipedge/cutover"
-	"github.com/speakops/sipedge/cutover/clock"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/ledger"
-	"github.com/speakops/sipedge/cutover/runner"
+	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -42,6 +40,8 @@ func TestManyCutoversAreOneLook(t *testing.T) {
 	h.plans(time.Now().Add(time.Hour).Truncate(time.Second))
 	asks := func(want int) int64 {
 		t.Helper()
+		_, err := h.Cutovers(t.Context()) // fills the caches
+		h.must(err)
 		var n atomic.Int64
 		all, err := h.Cutovers(context.WithValue(t.Context(), asksKey{}, &n))
 		h.must(err)
@@ -70,33 +70,18 @@ func TestTheStoreIsTidied(t *testing.T) {
 	h.acknowledges()
 	h.must(h.acts("arm"))
 	h.must(h.acts("cancel"))
-	_, err := h.stages.write(t.Context(), document[stage]{ID: "a/edge-9", Revision: ledger.Absent}, stage{}, ledger.Note{})
+	_, err := h.db.stages.write(t.Context(), docstore.Absent[order.Stage]("a/edge-9"), order.Stage{}, ledger.Note{})
 	h.must(err)
 	left := func() int64 { return h.rdb.HLen(t.Context(), "speakops:chain:{chain}:numbers").Val() }
 	if left() == 0 {
 		t.Fatal("nothing to tidy")
 	}
-	h.until("the index to be empty", func() bool { h.must(h.tidy(t.Context())); return left() == 0 })
-	if all, err := h.stages.all(t.Context()); err != nil || len(all) != 1 {
+	h.until("the index to be empty", func() bool {
+		h.must(h.sweeper.Tidy(t.Context()))
+		h.must(h.rehearser.Prune(t.Context()))
+		return left() == 0
+	})
+	if all, err := h.db.stages.all(t.Context()); err != nil || len(all) != 1 {
 		t.Errorf("a fresh answer is gone: %v %v", all, err)
-	}
-}
-
-// An edge that was declared off goes on as a new member, which knows no revision at
-// first. It may be in the middle of a sweep then.
-func TestASweepOfANewMember(t *testing.T) {
-	c, err := clock.New(clock.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := runner.Open(runner.Options{Edge: "edge-1", Dir: t.TempDir(), Clock: c, Log: slog.New(slog.DiscardHandler),
-		Fleet: cutover.Fleet{Guard: time.Second, Lead: 2 * time.Second, PrepareTimeout: time.Second}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer r.Close()
-	s := &sweeper{edge: &edge{o: Options{Runner: r}}}
-	if err := s.orphans(t.Context(), nil); err != nil {
-		t.Error(err)
 	}
 }

@@ -9,10 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/monitor"
 	"github.com/speakops/sipedge/cutover/internal/watch"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/cutover/runner"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
@@ -65,7 +67,7 @@ func (s *sidesUnderTest) ChangedCalls(id, _ string) admin.CutoverCalls {
 var usually = admin.WatchedCalls{Answered: 95, Failed: 5}
 
 func (s *sidesUnderTest) past(_ context.Context, want PastCalls) (admin.WatchedCalls, error) {
-	if !want.Has(12025550003) || want.Has(12025550010) || want.Side != routing.Legacy || len(want.Spans) != weeksBack {
+	if !want.Has(12025550003) || want.Has(12025550010) || want.Side != routing.Legacy || len(want.Spans) != 4 {
 		return admin.WatchedCalls{}, fmt.Errorf("asked for %+v", want)
 	}
 	return usually, nil
@@ -81,7 +83,8 @@ func newWatched(t *testing.T) (*fixture, *sidesUnderTest) {
 	s.carrier = &carrierUnderTest{h: h}
 	h.o.Listen, h.o.Calls, h.o.Past, h.o.Carrier = s.listen, s, s.past, s.carrier
 	h.more = `,"watch":{"test_numbers":["+12025550000"]},"rollback":{"auto":{"within":"30m"}}`
-	h.tells.Store(&h.tester)
+	h.reopen()
+	h.reports(func(*watch.Edge) {})
 	h.goes(h.Run)
 	return h, s
 }
@@ -93,24 +96,6 @@ func (h *fixture) flips() {
 	h.acknowledges()
 	h.must(h.acts("arm"))
 	h.until("flipped", func() bool { l := h.order().Live; return l != nil && l.Phase == order.Flipped })
-}
-
-// proves lets the edge know at once what a dozen test calls would have told it.
-func (h *fixture) proves() {
-	h.t.Helper()
-	h.until("a test call", func() bool {
-		tester := h.tester
-		tester.mu.Lock()
-		defer tester.mu.Unlock()
-		x := h.tests["c-1"]
-		if x == nil || x.word.Failed == 0 || x.word.Evidence > 1000 { // those are of an earlier flip
-			return false
-		}
-		for range 12 {
-			x.word.Heard(x.word.Last)
-		}
-		return true
-	})
 }
 
 func (h *fixture) watch() admin.Watch {
@@ -133,7 +118,7 @@ func (h *fixture) watchWrote() (kinds []string) {
 		h.t.Fatal(err)
 	}
 	for i := range all {
-		if all[i].Get("who") == watchName {
+		if all[i].Get("who") == monitor.Author {
 			kinds = append(kinds, all[i].Kind())
 		}
 	}
@@ -222,80 +207,40 @@ func TestALateRollbackIsNotMade(t *testing.T) {
 	h, _ := newWatched(t)
 	h.flips()
 	h.until("the rollback to be under way for long", func() bool {
-		p, err := h.watches.read(t.Context(), "c-1")
+		p, err := h.db.watches.read(t.Context(), "c-1")
 		h.must(err)
 		if p.Value.Flip.IsZero() {
 			return false
 		}
 		next := p.Value
-		next.Rule = rule{State: ruleActs, At: time.Now().Add(-20 * time.Minute)}
-		_, err = h.watches.write(t.Context(), p, next, ledger.Note{})
-		h.must(unlessConflicted(err))
+		next.Rollback = monitor.AutoRollback{State: monitor.RollbackRunning, At: time.Now().Add(-20 * time.Minute)}
+		_, err = h.db.watches.write(t.Context(), p, next, ledger.Note{})
+		h.must(docstore.IgnoreConflict(err))
 		return err == nil
 	})
-	h.until("an end of it", func() bool { return h.watch().Rollback != string(ruleActs) })
-	if is := h.watch(); is.Rollback != string(ruleFailed) || !slices.Contains(h.pages(), "auto_rollback_failed") || h.order().Live.Phase != order.Flipped {
+	h.until("an end of it", func() bool { return h.watch().Rollback != string(monitor.RollbackRunning) })
+	if is := h.watch(); is.Rollback != string(monitor.RollbackFailed) || !slices.Contains(h.pages(), "auto_rollback_failed") || h.order().Live.Phase != order.Flipped {
 		t.Errorf("%+v, the cutover is %s, people heard %v", is, h.order().Live.Phase, h.pages())
 	}
 }
 
-// A rule that has acted at one flip does not take back the next one.
-func TestTheRuleActsOnceInACutover(t *testing.T) {
-	at := time.Now()
-	for was, want := range map[ruleState]ruleState{"": "", ruleActed: ruleActed, ruleFailed: ruleFailed} {
-		if next := (rule{State: was, At: at, Why: "x"}).afresh(); next != (rule{State: want, At: at}) {
-			t.Errorf("%q: %+v", was, next)
+// reports lets edit change the test results in each heartbeat from now on.
+func (h *fixture) reports(edit func(*watch.Edge)) {
+	office := h.Office
+	h.tells.Store(new(func(b *runner.Beat) {
+		office.TellTests(b)
+		if e, ok := b.Tests["c-1"]; ok {
+			edit(&e)
+			b.Tests["c-1"] = e
 		}
-	}
+	}))
 }
 
-// The rule is what was approved with the plan, for as long as it says.
-func TestWhatForbidsAnAutomaticRollback(t *testing.T) {
-	h := newFixture(t)
-	h.more = `,"watch":{"test_numbers":["+12025550000"]},"rollback":{"auto":{"within":"30m"}}`
-	h.plans(time.Now().Add(time.Hour).Truncate(time.Second))
-	d, err := h.state(t.Context(), "c-1")
-	if err != nil {
-		t.Fatal(err)
-	}
-	now := d.status.Now
-	d.order.Value.Armed = map[cutover.ID]time.Time{"c-1": now}
-	arm := order.Approval{Digest: order.ToArm(d.o(), d.p()).Digest(), Action: order.ArmAction, At: now.Add(-time.Minute)}
-	other, late := arm, arm
-	other.Digest, late.At = "of an earlier edit", now.Add(time.Minute)
-	for _, c := range []struct {
-		name  string
-		is    rule
-		given []order.Approval
-		pairs bool
-		after time.Duration
-		want  string
-	}{
-		{name: "approved", given: []order.Approval{other, arm}, pairs: true},
-		{name: "one person may do all", after: time.Minute},
-		{name: "nobody has approved it", pairs: true, want: "edited after it was armed"},
-		{name: "another plan was approved", given: []order.Approval{other}, pairs: true, want: "edited after it was armed"},
-		{name: "approved after the arming", given: []order.Approval{late}, pairs: true, want: "edited after it was armed"},
-		{name: "too long ago", after: 31 * time.Minute, want: "longer ago"},
-		{name: "it has acted", is: rule{State: ruleActed, At: now}, want: "acts once"},
-		{name: "it has failed", is: rule{State: ruleFailed, At: now}, want: "acts once"},
-	} {
-		w := &watched{cutoverState: d, flip: now.Add(-c.after)}
-		if why := w.forbids(&c.is, c.given, c.pairs); (why == "") != (c.want == "") || !strings.Contains(why, c.want) {
-			t.Errorf("%s: %q, want %q", c.name, why, c.want)
+// proves reports a failed test call as if a dozen more had failed too.
+func (h *fixture) proves() {
+	h.reports(func(e *watch.Edge) {
+		for i := 0; i < 12 && e.Failed > 0; i++ {
+			e.Heard(e.Last)
 		}
-	}
-	d.order.Value.Armed["c-1"] = now.Add(-time.Hour)
-	if why := (&watched{cutoverState: d, flip: now}).forbids(&rule{}, nil, false); !strings.Contains(why, "edited") {
-		t.Errorf("a plan that was edited after its arming: %q", why)
-	}
-}
-
-// What edges said of an earlier flip does not count after the next one.
-func TestWordsAreOfOneFlip(t *testing.T) {
-	now := time.Now()
-	s := watch.Situation{Now: now, Flip: now, Members: []cutover.MemberID{"e"}, Edges: []watch.Edge{{Name: "e", At: now, Flip: now.Add(-time.Hour), Evidence: 1e7}}}
-	if v := watch.Judge(&s); v.Finding != watch.TooFew {
-		t.Errorf("%+v", v)
-	}
+	})
 }

@@ -1,0 +1,153 @@
+package change
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/orders"
+	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/cutover/runner"
+)
+
+// Command is an operator's request for an action.
+type Command struct {
+	Cutover string
+	Action  order.Action
+	At      string // the new time of a Move
+	Digest  string // of the proposal that the operator reviewed
+	Reason  string
+}
+
+// Authorize checks that a command still means what the operator reviewed and that nothing blocks
+// it. It returns the Change to submit.
+func (s *Service) Authorize(ctx context.Context, by order.Person, cmd Command) (Change, error) {
+	st, err := s.Reconcile(ctx, cmd.Cutover)
+	if err != nil {
+		return Change{}, err
+	}
+	p, err := st.Proposal(cmd.Action, cmd.At)
+	if err == nil {
+		err = checkDigest(&p, cmd.Digest)
+	}
+	if err != nil {
+		return Change{}, err
+	}
+	blockers, err := s.Blockers(ctx, st, &p, by)
+	if err != nil {
+		return Change{}, err
+	}
+	if len(blockers) > 0 {
+		details := make([]error, len(blockers))
+		for i := range blockers {
+			details[i] = errors.New(blockers[i])
+		}
+		return Change{}, &orders.Error{Code: Blocked, Message: fmt.Sprintf("%s: %s", cmd.Action, blockers[0]), Details: errors.Join(details...)}
+	}
+	c := Change{State: st, Action: p.Action, Audit: docstore.Fields{"digest": p.Digest(), "reason": cmd.Reason}}
+	if p.Action == Move {
+		c.At = p.Turns[0].At
+	}
+	return c, nil
+}
+
+func checkDigest(p *order.Proposal, reviewed string) error {
+	if string(p.Digest()) != reviewed {
+		return orders.Errorf(orders.Conflict, "the proposal has changed since you reviewed it (its digest is now %s); review it again", p.Digest())
+	}
+	return nil
+}
+
+// Blockers returns every reason why a person cannot carry out a proposal now.
+func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by order.Person) (blockers []string, err error) {
+	add := func(err error) {
+		if err != nil {
+			blockers = append(blockers, err.Error())
+		}
+	}
+	review, err := s.Review(ctx, st)
+	if err != nil {
+		return nil, err
+	}
+	if refusal := s.progress(st, review).refusal(p.Action); refusal != "" {
+		return []string{refusal}, nil
+	}
+	switch plan := st.Plan(); p.Action {
+	case order.ArmAction:
+		add(st.Order().MayArm(plan.ID, plan.Purpose, plan.FOC))
+		report, err := s.cfg.Lint(ctx, st.Order(), plan)
+		if err != nil {
+			return nil, err
+		}
+		for _, finding := range report.Blocking(plan.Acknowledged) {
+			blockers = append(blockers, fmt.Sprint(finding))
+		}
+		add(st.checkApproved(p, by, review.Approvals, s.Rules().Policy))
+		return blockers, nil // lint has checked the fleet
+	case order.RollbackAction:
+		if st.Recorded() != order.Flipped {
+			add(fmt.Errorf("cutover %s is flipping right now, and not every clock has passed the flip; try again in a second", plan.ID))
+		}
+		add(st.checkApproved(p, by, review.Approvals, s.Rules().Policy))
+	case Flip:
+		if st.Status.Committed != nil {
+			_, err := plan.FlipAt(st.Status.Now.Add(st.Status.Committed.Fleet.Lead))
+			add(err)
+		}
+	}
+	if !st.Status.Recovered || st.Status.Committed == nil {
+		return append(blockers, "Redis is not recovered or has no chain; see cutoverctl store"), nil
+	}
+	beats, err := s.cfg.Fleet.Fleet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range orders.LiveMembers(&st.Status) {
+		var last time.Time
+		if i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m }); i >= 0 {
+			last = beats[i].At
+		}
+		if st.Status.Now.Sub(last) > runner.Missing {
+			add(fmt.Errorf("edge %s is missing, last heartbeat at %s; start it, or if it is permanently stopped: %s", m, last.UTC().Format(time.RFC3339), m.OffCommand()))
+		}
+	}
+	return blockers, nil
+}
+
+// Describe explains a proposal to the operator who is asked to confirm it. The console recognizes
+// these lines by their first words.
+func (st *State) Describe(p *order.Proposal) []string {
+	o, plan := st.Order(), st.Plan()
+	lines := []string{fmt.Sprintf("order %s: %d numbers from %s to %s", o.ID, len(o.Numbers), o.LosingProvider, o.GainingProvider)}
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	switch p.Action {
+	case order.ArmAction:
+		switch {
+		case len(plan.Turns()) == 0:
+			trigger := map[order.Mode]string{order.Manual: "on an operator's command", order.OnEvidence: "on evidence of the port"}[plan.Mode]
+			add("it flips %s, between %s and %s", trigger, plan.WindowOpen, plan.WindowClose)
+		case plan.Mode == order.Scheduled:
+			add("it flips at %s", plan.At)
+		default:
+			add("it flips no later than the end of its window, %s", plan.WindowClose)
+		}
+		if auto := plan.Rollback.Auto; auto != nil {
+			add("within %s of the flip it may roll back to %s automatically, once, if test calls show that the new side is broken and the old side answers", auto.Within, plan.Purpose.From())
+		}
+	case Cancel:
+		add("the flip that lies ahead does not happen")
+	case order.RollbackAction:
+		add("calls go back to %s; calls in progress stay where they are", p.Turns[0].Authority)
+		if p.Replace == "" {
+			limit := ""
+			if until := st.rollbackDeadline(); !until.IsZero() {
+				limit = ", until " + until.Format(time.RFC3339) + " at the latest"
+			}
+			add("it has not flipped yet; if this is approved now, one operator can roll it back later%s", limit)
+		}
+	}
+	return lines
+}
