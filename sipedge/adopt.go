@@ -28,6 +28,7 @@ func (e *Edge) readopt(list []records.Dialog) {
 		s := e.shardOf(r.SIPCallID)
 		d := &dialog{id: r.Call, trunk: top.trunkNamed(r.Trunk), tag: bytes.Clone(r.Callee.Tag), taken: true}
 		d.cseq = [2]uint32{r.Caller.CSeq + cseqGap, r.Callee.CSeq + cseqGap}
+		d.sipKey = s.dialogs.dialogKey(r.SIPCallID, r.Caller.Tag, r.Callee.Tag)
 		d.record, _ = r.Append(nil)
 		d.media = s.media.restore(r, d.trunk)
 		d.flows = [2]transport.Flow{flowIn(&r.Caller), flowIn(&r.Callee)}

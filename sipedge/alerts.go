@@ -35,7 +35,7 @@ func Words() observe.Words {
 	return observe.Words{
 		Because: append(routing.Reasons(),
 			becauseNumberLimit, becauseCallerLimit, becauseCallerBlocked, becauseEmergency, becauseHeldFull, becauseLoop, becauseOverload, becauseDialogs,
-			becauseMediaPorts, becauseTestLine, becauseLinesFull, becauseSDP, becausePanic),
+			becauseMediaPorts, becauseTestLine, becauseLinesFull, becauseSDP, becauseReplaces, becausePanic),
 		Outcomes: append(profile.OutcomeNames(), append(refusalWords, string(becausePanic))...),
 		Results:  []string{resultAnswered, resultSilent, resultStalled, resultUnreachable, resultFailed, resultRejected, resultRang},
 		Panics:   []string{"shard", "admin", "media"},

@@ -40,6 +40,9 @@ func (inv *invite) decide(now call.Instant) call.Event {
 		return inv.conclude(s.testlines.target(inv))
 	}
 	inv.releaseHold()
+	if ev, parked := inv.findReplaced(now); parked {
+		return ev
+	}
 	if ev, parked := inv.lookUpNumber(now); parked {
 		return inv.conclude(ev)
 	}
@@ -48,6 +51,7 @@ func (inv *invite) decide(now call.Instant) call.Event {
 	inv.open = openCall{callPair: pair, chain: e.guard.follow(pair, now), id: inv.id, at: now}
 	inv.asked.Depth, inv.asked.Rang = inv.open.depth, inv.open.rang
 	inv.decision = routing.Decide(&inv.topology.routing, inv.at, inv.asked)
+	inv.pinToReplaced()
 	d := &inv.decision
 	if d.Looped {
 		before := &inv.open.before
@@ -151,7 +155,8 @@ func (inv *invite) listTargets(now call.Instant) call.Event {
 		s.ladder.note("wait for the address of a gateway of route ", string(inv.route.ID))
 		return call.Event{Kind: call.Wait, At: now + call.Instant(1100*time.Millisecond)}
 	}
-	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: inv.rules(), Rescue: d.Rescue != nil && d.RescueBecause != routing.PSAP}
+	rules := inv.replaces.adjust(&inv.targets, inv.rules())
+	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: rules, Rescue: d.Rescue != nil && d.RescueBecause != routing.PSAP}
 }
 
 // rules are those of the route, with what the trunk's profile has to say.

@@ -21,6 +21,7 @@ import (
 type dialog struct {
 	txHead // its deadline is the longest a call may last
 	id     callID
+	sipKey uint64 // see dialogKey
 	record []byte // a records.Dialog, encoded
 	cseq   [2]uint32
 	trunk  *trunk
@@ -39,6 +40,7 @@ type dialog struct {
 type dialogTable struct {
 	shard *shard
 	up    map[callID]*dialog
+	bySIP map[uint64]*dialog // by dialog.sipKey
 	ended endings
 
 	// Buffers of establish; on its stack they would escape to the heap.
@@ -78,7 +80,7 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 		media = s.testlines.media(inv.id)
 	}
 	d := &dialog{media: media, id: inv.id, trunk: inv.trunk, places: inv.places, tag: bytes.Clone(m.ToTag), flows: [2]transport.Flow{inv.flow, l.flow}}
-	d.cseq[byCaller] = m.CSeq
+	d.cseq[byCaller], d.sipKey = m.CSeq, ds.dialogKey(m.CallID, m.FromTag, m.ToTag)
 	inv.places, inv.media = places{}, nil
 	d.session.insert = inv.trunk.SessionTimer
 	d.live = liveness{deadline: now + livenessTimeout, party: byCaller, packets: d.packets()} // until the ACK
@@ -109,7 +111,7 @@ func (d *dialog) hold(layer *transport.Layer) {
 // remember keeps a dialog until it ends, at the latest at the given instant.
 func (ds *dialogTable) remember(d *dialog, until call.Instant) {
 	d.shard, d.forCall, d.pos, d.due = ds.shard, d.id, -1, call.Never
-	ds.up[d.id] = d
+	ds.up[d.id], ds.bySIP[d.sipKey] = d, d
 	d.hold(ds.shard.edge.layer)
 	ds.shard.edge.metrics.Dialogs.Add(1)
 	d.until, d.session.until = until, call.Never
@@ -256,6 +258,7 @@ func (d *dialog) broken(transport.Flow, error, call.Instant) {}
 func (d *dialog) gone() {
 	s := d.shard
 	delete(s.dialogs.up, d.id)
+	delete(s.dialogs.bySIP, d.sipKey)
 	for _, f := range d.flows {
 		s.edge.layer.Release(f)
 	}

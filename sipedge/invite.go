@@ -35,6 +35,7 @@ type invite struct {
 	route     *route        // of the last attempt: the decision's, but for an exception
 	line      testline.Line // that it asks for by name
 	open      openCall      // as the loop guard counts it
+	replaces  *replacement  // nil unless it refers to another call
 	emergency bool
 	resolved  bool         // names were waited for once
 	sought    bool         // the store was asked for its number, once

@@ -58,7 +58,7 @@ type shard struct {
 func newShard(e *Edge, seed maphash.Seed) *shard {
 	s := &shard{edge: e, alarmAt: call.Never}
 	s.txs = newTransactions(s, seed)
-	s.dialogs = dialogTable{shard: s, up: map[callID]*dialog{}, ended: newEndings(seed)}
+	s.dialogs = dialogTable{shard: s, up: map[callID]*dialog{}, bySIP: map[uint64]*dialog{}, ended: newEndings(seed)}
 	s.media = anchors{shard: s, calls: map[callID]*anchor{}, body: make([]byte, 0, bufferSize)}
 	s.testlines = testLines{shard: s, calls: map[string]*lineCall{}}
 	s.hops, s.wire, s.replies, s.inDialog, s.late = nextHops{shard: s}, wire{shard: s}, responder{s}, dialogRouter{s}, newLateResponses(s)

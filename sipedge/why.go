@@ -48,6 +48,7 @@ var sentences = map[routing.Because]string{
 	refusedPassword:      "the trunk's user name or password is wrong, or its answer is to an old question",
 	"draining":           "the edge is stopping",
 	"table_not_loaded":   "the numbers have not been loaded from Redis yet",
+	becauseReplaces:      "it replaces or joins a call that this gateway has",
 	becauseTestLine:      "a test line was called by its name",
 	becauseFault:         "",
 }

@@ -45,6 +45,7 @@ var unseen = map[string]string{
 	"TestTrunksAtOneSourceKeepTheirOwnRules":    "a question for a password is no refusal",
 	"TestServerNamedByName":                     "the memory of the last run is gone",
 	"TestGatewayNameMovesDuringACall/restart":   "the memory of the last run is gone",
+	"TestReplacesFollowsTheCall/restarted":      "the memory of the last run is gone",
 	"TestPanicCostsOneCall":                     "the ACK of a call that panicked",
 	"TestCallerLimit":                           "the memory of the last run is gone",
 	"TestDigestTrunk":                           "a question for a password is no refusal",
