@@ -28,13 +28,30 @@ type Edit struct {
 	SwapOld         []byte // this text inside Record-Route values ...
 	SwapNew         []byte // ... becomes this, everywhere it stands
 
-	From    []byte     // new From; nil leaves it
-	To      []byte     // new To; nil leaves it
-	Contact []byte     // new single Contact value where there is a Contact; nil leaves it
-	Strip   *HeaderSet // headers that do not pass; nil strips nothing
-	Drop    []int      // further ones, by their index in Headers
-	Add     []byte     // complete header lines ("Name: value\r\n"...), put before Content-Length
-	Body    []byte     // new body of the same Content-Type; nil leaves it
+	From    []byte        // new From; nil leaves it
+	To      []byte        // new To; nil leaves it
+	Contact []byte        // new single Contact value where there is a Contact; nil leaves it
+	Strip   *HeaderSet    // headers that do not pass; nil strips nothing
+	Drop    []int         // further ones, by their index in Headers
+	Replace []Replacement // new values of headers that no other field edits; each stays in its line
+	Add     []byte        // complete header lines ("Name: value\r\n"...), put before Content-Length
+	Body    []byte        // new body of the same Content-Type; nil leaves it
+}
+
+// Replacement is a new value for the header at an index of Message.Headers.
+type Replacement struct {
+	Index int
+	Value []byte
+}
+
+// Value returns the value that header i of m has after e.Replace; the last replacement counts.
+func (e *Edit) Value(m *Message, i int) (value []byte, replaced bool) {
+	for _, r := range slices.Backward(e.Replace) {
+		if r.Index == i {
+			return r.Value, true
+		}
+	}
+	return m.Headers[i].Value, false
 }
 
 // Append appends the message as changed by e and returns the extended slice.
@@ -129,6 +146,10 @@ func (w *writer) headers() {
 		default:
 			if w.e.Strip.Has(h) || slices.Contains(w.e.Drop, i) {
 				w.skip(i)
+			} else if len(w.e.Replace) > 0 {
+				if value, ok := w.e.Value(w.Message, i); ok {
+					w.replace(i, h, value)
+				}
 			}
 		}
 	}

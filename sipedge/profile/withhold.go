@@ -79,31 +79,45 @@ var (
 // to stay unknown.
 func (s *Secret) NamesSender(address []byte) bool { return s.sender && !nobody(address) }
 
-// Headers finds the headers that tell it: drop gets their indexes, and lines says again
-// what of Diversion and History-Info is about others. What strip holds does not pass
-// anyway.
+// Headers is Filter with each replacement as a dropped header and a new line, appended to lines.
+//
+// Deprecated: New lines lose their place among the others. Use Filter.
 func (s *Secret) Headers(m *message.Message, strip *message.HeaderSet, drop []int, lines []byte) ([]int, []byte) {
+	drop, replace := s.Filter(m, strip, drop)
+	for _, r := range replace {
+		drop, lines = append(drop, r.Index), slices.Concat(lines, m.Headers[r.Index].Name, []byte(": "), r.Value, []byte("\r\n"))
+	}
+	slices.Sort(drop)
+	return drop, lines
+}
+
+// Filter finds the headers that reveal the secret and appends their indexes to drop. A line of
+// Diversion or History-Info that also has entries about others is replaced by those entries.
+// Headers in strip are skipped.
+func (s *Secret) Filter(m *message.Message, strip *message.HeaderSet, drop []int) (_ []int, replace []message.Replacement) {
 	if !s.sender && !s.person && !m.Has(message.KDiversion) && !m.Has(message.KHistoryInfo) {
-		return drop, lines // as nearly always
+		return drop, nil // as nearly always
 	}
 	for i := range m.Headers {
 		h := &m.Headers[i]
 		switch {
 		case strip.Has(h), h.Kind == message.KContact, h.Kind == message.KFrom, refer.Has(h):
 		case h.Kind == message.KDiversion || h.Kind == message.KHistoryInfo:
-			if others, all := s.others(h); !all {
-				drop, lines = append(drop, i), append(lines, others...)
+			if others, all := s.others(h); others != nil {
+				replace = append(replace, message.Replacement{Index: i, Value: others})
+			} else if !all {
+				drop = append(drop, i)
 			}
 		case s.sender && (asserted.Has(h) || s.Tells(h.Value)), s.person && personal.Has(h):
 			drop = append(drop, i)
 		}
 	}
-	return drop, lines
+	return drop, replace
 }
 
-// others is the line of those entries of Diversion or History-Info that are no secret,
-// empty when there are none; all says that none is.
-func (s *Secret) others(h *message.Header) (line []byte, all bool) {
+// others is the list of those entries of Diversion or History-Info that are no secret,
+// nil when there are none or no entry is a secret; all says the latter.
+func (s *Secret) others(h *message.Header) (list []byte, all bool) {
 	var rest [][]byte
 	all = true
 	for value := range message.SplitValues(h.Value) {
@@ -116,7 +130,7 @@ func (s *Secret) others(h *message.Header) (line []byte, all bool) {
 	if all || len(rest) == 0 {
 		return nil, all
 	}
-	return slices.Concat(h.Name, []byte(": "), bytes.Join(rest, []byte(", ")), []byte("\r\n")), false
+	return bytes.Join(rest, []byte(", ")), false
 }
 
 // Tells says whether a text names the sender.

@@ -31,7 +31,7 @@ func (w *Writer) upstream(b *Border, t *Trunk, m *message.Message, begun *RouteS
 	w.nameCaller(b, m, e)
 	if t != nil {
 		e.Strip = t.StripOut
-		w.withholdUpstream(b, t, m, e)
+		w.withholdUpstream(b, m, e)
 		if t.Hide {
 			w.hide(b, m, listener, e, begun)
 		}
@@ -120,7 +120,7 @@ func (w *Writer) Forward(b *Border, m *message.Message, in *InDialog, branch *Br
 	w.nameCaller(b, m, &e)
 	if in.Trunk != nil {
 		e.Strip = in.Trunk.StripOut
-		w.withholdUpstream(b, in.Trunk, m, &e)
+		w.withholdUpstream(b, m, &e)
 		if in.Trunk.Hide {
 			e.DropVias = true // restoreVias puts them back on the responses
 			w.hide(b, m, in.Out, &e, in.Begun)

@@ -18,7 +18,7 @@ func (w *Writer) withhold(b *Border, trusted, withheld bool, m *message.Message,
 	if from := m.Value(message.KFrom); m.Request && secret.NamesSender(from) {
 		e.From = w.anonymous(b, m, from)
 	}
-	e.Drop, e.Add = secret.Headers(m, e.Strip, w.drops[:0], e.Add)
+	e.Drop, e.Replace = secret.Filter(m, e.Strip, w.drops[:0])
 	w.drops = e.Drop[:0]
 	if e.Contact == nil && m.Has(message.KContact) && secret.Tells(m.Value(message.KContact)) {
 		e.Contact = w.sealUser(b, m, &secret)
@@ -32,15 +32,11 @@ func (w *Writer) withhold(b *Border, trusted, withheld bool, m *message.Message,
 	}
 }
 
-// withholdUpstream is withhold towards a trunk. One that sees nothing of the inside also
-// loses what the headers in question say of others.
-func (w *Writer) withholdUpstream(b *Border, t *Trunk, m *message.Message, e *message.Edit) {
-	before, from := len(e.Add), e.From
+// withholdUpstream is withhold towards a trunk.
+func (w *Writer) withholdUpstream(b *Border, m *message.Message, e *message.Edit) {
+	from := e.From
 	w.withhold(b, false, false, m, e)
 	e.From = from // which the trunk's side has called
-	if t.Hide {
-		e.Add = e.Add[:before]
-	}
 }
 
 // sealedUser tells a sealed user part from a sealed Contact and from a route token.
