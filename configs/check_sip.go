@@ -19,6 +19,11 @@ func (c *checker) listeners() {
 		c.mistake("sip.listen", fmt.Sprintf("%d listeners", len(all)), fmt.Sprintf("keep to %d", maxListeners))
 	}
 	c.between("limits.conns", c.edge.Limits.Conns, 1, 10_000_000)
+	for i, s := range c.edge.SIP.Inside {
+		if path := at("sip.inside", i); s.Port != 0 || s.Provider != "" {
+			c.mistake(path, s.String()+" is not a domain or a network", "write a domain such as corp.example, or a CIDR")
+		}
+	}
 	names := map[string]int{}
 	for i, l := range all {
 		path := at("sip.listen", i)

@@ -167,7 +167,7 @@ func (c *checker) overlaps() {
 	for i, t := range c.edge.Trunks {
 	sources:
 		for j, s := range t.Sources {
-			if !s.Prefix.IsValid() {
+			if !s.Prefix.IsValid() && s.Name == "" {
 				continue
 			}
 			for _, other := range claims[s] {

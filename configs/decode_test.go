@@ -120,6 +120,7 @@ func TestAliasBombIsRefused(t *testing.T) {
 func TestValues(t *testing.T) {
 	for text, want := range map[string]string{
 		"192.0.2.0/24": "192.0.2.0/24", "192.0.2.7": "192.0.2.7", "192.0.2.7:5060": "192.0.2.7:5060", "192.0.2.0/24:5060": "192.0.2.0/24:5060",
+		"SBC.carrier.example.": "sbc.carrier.example", "sbc.carrier.example:5060": "sbc.carrier.example:5060",
 		"2001:db8::/32": "2001:db8::/32", "2001:db8::7": "2001:db8::7", "[2001:db8::7]:5060": "[2001:db8::7]:5060",
 		"[2001:db8::/32]:5060": "[2001:db8::/32]:5060", "[2001:db8::7]": "2001:db8::7", "192.0.2.7/32": "192.0.2.7", "::ffff:192.0.2.7": "192.0.2.7",
 	} {
@@ -127,7 +128,7 @@ func TestValues(t *testing.T) {
 			t.Errorf("source %s: %s %v, want %s", text, s, err, want)
 		}
 	}
-	for _, text := range []string{"", "host", "192.0.2.7/24", "192.0.2.7:", "192.0.2.7:0", "192.0.2.7:x", "[2001:db8::7", "[2001:db8::7]5060", "192.0.2.0/33", "fe80::1%eth0", "192.0.2.7/24/24"} {
+	for _, text := range []string{"", "host", "192.0.2.7x", "192.0.2.300", "*.carrier.example", "192.0.2.7/24", "192.0.2.7:", "192.0.2.7:0", "192.0.2.7:x", "[2001:db8::7", "[2001:db8::7]5060", "192.0.2.0/33", "fe80::1%eth0", "192.0.2.7/24/24"} {
 		if s, err := ParseSource(text); err == nil {
 			t.Errorf("source %q is read as %s", text, s)
 		}

@@ -35,6 +35,9 @@ sip:
       key: "file:/etc/sipedge/tls.key"
       client_ca: /etc/sipedge/trunks-ca.crt
     - { name: inside-udp, transport: udp, address: "10.20.0.1:5060", media_address: "10.20.0.1" }
+  # Trunks with hide do not see these domains (with their subdomains) and networks in URIs. Private addresses and
+  # names, and those of gateways, are always hidden. Default: none.
+  inside: [ corp.example, "198.51.100.16/28" ]
 
 redis:
   mode: standalone                    # standalone, sentinel, cluster; embedded is for sipedge dev
@@ -54,7 +57,7 @@ trunks:                               # who may send us calls, and how their pro
   - id: twilio-us
     # listener: outside-udp           # default: any
     profile: twilio                   # generic (default), twilio, telnyx, bandwidth, vonage, plivo, or one from profiles:
-    sources: [ "provider:twilio" ]    # all that the profile lists; or addresses and CIDRs, each with an optional :port
+    sources: [ "provider:twilio" ]    # all that the profile lists; or addresses, CIDRs and DNS names, each with an optional :port
     default_country: US               # how national numbers are read; default: international ones only
     limits: { cps: 100, burst: 200, concurrent: 2000 }   # 0 is no limit and the default; burst: a second's worth
     media: anchor                     # direct (default), or anchor: RTP runs through this edge; needs media.address
@@ -95,7 +98,9 @@ profiles:                             # shipped ones changed field by field, and
     merge_key: X-Wholesale-Call       # equal in two deliveries of one call
     sources: [ "192.0.2.64/28" ]      # what provider:wholesale-c stands for, and the day on which the carrier's own page
     sources_as_of: "2026-03-01"       # said so
-    headers: { strip_trusted: [ "X-*" ] }   # also strip_untrusted, strip_gateway, strip_upstream
+    headers:
+      strip_trusted: [ "X-*" ]        # also strip_untrusted, strip_gateway, strip_upstream
+      pass_bye_refer: [ X-Transfer-Context ]   # X- headers that reach the trunk in BYE and REFER despite strip_upstream
     outcomes:
       not_ours: { code: 410, cause: 1 }
       overload: { code: 503, cause: 42, retry_after: 10s }

@@ -153,7 +153,7 @@ func compileProfile(p Profile) (*profile.Profile, []profile.Fault) {
 	s := profile.Spec{
 		Name: p.Name, KeepFinals: p.Translate == "keep", RetriesOn: p.RetriesOn, MergeKey: p.MergeKey,
 		StripUntrusted: p.Headers.StripUntrusted, StripTrusted: p.Headers.StripTrusted,
-		StripGateway: p.Headers.StripGateway, StripUpstream: p.Headers.StripUpstream,
+		StripGateway: p.Headers.StripGateway, StripUpstream: p.Headers.StripUpstream, PassByeRefer: p.Headers.PassByeRefer,
 		Answers: map[profile.Outcome]profile.Answer{},
 	}
 	var faults []profile.Fault
@@ -233,6 +233,12 @@ func (c *checker) profile(path string, p Profile) {
 	} {
 		for i, name := range strip.names {
 			c.header(at(under(path, "headers."+strip.leaf), i), name, true)
+		}
+	}
+	for i, name := range p.Headers.PassByeRefer {
+		path := at(under(path, "headers.pass_bye_refer"), i)
+		if c.header(path, name, true); !strings.HasPrefix(strings.ToUpper(name), "X-") {
+			c.mistake(path, c.show(path, name)+" is not an X- header", "remove other headers from strip_upstream instead")
 		}
 	}
 	_, faults := compileProfile(p)

@@ -43,6 +43,7 @@ type Identity struct {
 // SIP is the signalling side.
 type SIP struct {
 	Listen []Listener `yaml:"listen"`
+	Inside []Source   `yaml:"inside"` // domains and networks that trunks with hide do not see, beside the obvious ones
 }
 
 // Listener is one socket the edge listens on.
@@ -80,11 +81,12 @@ type Trunk struct {
 	Trust          Trust       `yaml:"trust"`
 }
 
-// Source is a CIDR with an optional port; port 0 is any.
+// Source is a CIDR or a DNS name with an optional port; port 0 is any.
 type Source struct {
 	Prefix   netip.Prefix
 	Port     uint16
 	Provider string // of provider:NAME, where no profile NAME lists addresses
+	Name     string // a DNS name in lower case, instead of Prefix
 }
 
 // TrunkLimits bounds what one trunk may ask of the edge; 0 is no limit.

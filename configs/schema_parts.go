@@ -163,6 +163,7 @@ type HeaderPolicy struct {
 	StripTrusted   []string `yaml:"strip_trusted"`   // from requests of a trunk with it
 	StripGateway   []string `yaml:"strip_gateway"`   // towards gateways, in either case
 	StripUpstream  []string `yaml:"strip_upstream"`  // from everything sent towards the trunk
+	PassByeRefer   []string `yaml:"pass_bye_refer"`  // X- headers that reach the trunk in BYE and REFER despite strip_upstream
 }
 
 // Outcome is the final response that one outcome becomes.

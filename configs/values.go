@@ -109,16 +109,27 @@ func ParseSource(s string) (Source, error) {
 		}
 		src.Port = uint16(n)
 	}
+	if name := strings.ToLower(strings.TrimSuffix(text, ".")); isDomain(name) {
+		src.Name = name
+		return src, nil
+	}
 	prefix, err := parsePrefix(text)
 	src.Prefix = prefix
 	return src, err
+}
+
+// isDomain reports whether s is a host name with a dot. Its last label begins with a letter, so
+// that a mistyped address is not taken for one.
+func isDomain(s string) bool {
+	dot := strings.LastIndexByte(s, '.')
+	return isHost(s) && dot > 0 && dot < len(s)-2 && s[dot+1] >= 'a' && s[dot+1] <= 'z'
 }
 
 func parsePrefix(text string) (netip.Prefix, error) {
 	if !strings.Contains(text, "/") {
 		addr, err := netip.ParseAddr(text)
 		if err != nil || addr.Zone() != "" {
-			return netip.Prefix{}, errors.New("is not an address or CIDR; names are not resolved here, write 192.0.2.7 or 192.0.2.0/24")
+			return netip.Prefix{}, errors.New("is not an address, CIDR or DNS name; write 192.0.2.7, 192.0.2.0/24 or sbc.carrier.example")
 		}
 		addr = addr.Unmap()
 		return netip.PrefixFrom(addr, addr.BitLen()), nil
@@ -141,10 +152,10 @@ func (s Source) String() string {
 	if s.Provider != "" {
 		return "provider:" + s.Provider
 	}
-	if !s.Prefix.IsValid() {
-		return ""
+	text := s.Name
+	if s.Prefix.IsValid() {
+		text = s.Prefix.String()
 	}
-	text := s.Prefix.String()
 	if s.Prefix.IsSingleIP() {
 		text = s.Prefix.Addr().String()
 	}

@@ -71,7 +71,8 @@ func (e *Edge) compile(c *configs.Edge, before *topology) (*topology, error) {
 		return nil, err
 	}
 	top.addListeners(c)
-	top.border.Internal = func(a netip.Addr) bool { return isInternal(a) || top.set.Owns(a) || e.named.has(a) }
+	top.border.Internal = func(a netip.Addr) bool { return top.insideAddr(a) || e.named.has(a) }
+	top.border.InternalName = top.insideName
 	top.local = localAddrs()
 	if err := top.addTrunks(c, profiles); err != nil {
 		return nil, err
@@ -122,6 +123,9 @@ func (top *compiler) addTrunks(c *configs.Edge, profiles map[string]*profile.Pro
 		}
 		if one.Hide {
 			one.StripOut = p.Upstream(hiddenHeaders...)
+			top.relaxHiding(one)
+		} else {
+			one.StripByeRefer = p.UpstreamByeRefer()
 		}
 		at := top.listenerByName(t.Listener)
 		for _, src := range t.Sources {

@@ -1,6 +1,7 @@
 package ladder
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -42,7 +43,7 @@ func TestHiddenFailureHasNoRoutes(t *testing.T) {
 // trunk sees one address of the edge, and calls in it can be held and ended as ever.
 func TestNothingOfTheInsideLeaves(t *testing.T) {
 	tell := []string{
-		"Path: <sip:10.20.0.9;lr>", "Referred-By: <sip:agent@pbx.corp.example>;cid=\"one@10.20.0.9\"", "Geolocation: <https://lis.corp.example/a>",
+		"Path: <sip:10.20.0.9;lr>", "Referred-By: <sip:agent@pbx.corp.example>", "Geolocation: <https://lis.corp.example/a>",
 		"P-Preferred-Identity: <sip:agent@203.0.113.1>", "Reply-Info: sip:agent@10.20.0.9", "Record-Route: <sip:10.20.0.9;lr>",
 	}
 	within := func(t *testing.T, m sip.Message) sip.Message {
@@ -94,5 +95,62 @@ func TestNothingOfTheInsideLeaves(t *testing.T) {
 		c.Ack(within(t, caller.Want("200")))
 		s1.Want("ACK")
 		h.HangUp(c, s1)
-	}, "  - id: caller\n", hidden, "trunks:\n", "    - { name: inside, transport: udp, address: \"10.20.0.1:5060\" }\ntrunks:\n", "    authority: speakops\n", insideRoute)
+	}, "  - id: caller\n", hidden, "trunks:\n", "    - { name: inside, transport: udp, address: \"10.20.0.1:5060\" }\n  inside: [ corp.example ]\ntrunks:\n", "    authority: speakops\n", insideRoute)
+}
+
+func TestHideLeavesWhatIsNotInside(t *testing.T) {
+	Run(t, func(h *H) {
+		caller, s1 := h.Caller(), h.S1()
+		c, invite := h.Talk(caller, s1, speakops)
+		const ours = "<sip:7@" + EdgeAddr + ">"
+		cseq := 0
+		for target, want := range map[string]string{
+			"acme.pstn.carrier.example": "", "pbx.partner.example;transport=tls": "", "198.18.0.9": "", "10.99.0.7": "",
+			"10.20.0.9": ours, "203.0.113.2": ours, "pbx": ours, "pbx.internal": ours, "gw2.voice.example": ours,
+		} {
+			cseq++
+			credentials := `Digest username="bob@10.20.0.9", realm="pbx", uri="sip:7@10.20.0.9"`
+			s1.Callee(invite, "REFER", cseq, "Refer-To: <sip:7@"+target+">", "Proxy-Authorization: "+credentials, "Path: <sip:10.20.0.9>", "Path: <sip:partner.example>")
+			refer := caller.Want("REFER")
+			h.Check(refer, "Refer-To", cmp.Or(want, "<sip:7@"+target+">"))
+			h.Check(refer, "Proxy-Authorization", credentials)
+			h.Check(refer, "Path", "<sip:"+EdgeAddr+">") // still the first
+			caller.Reply(refer, 202)
+			s1.Want("202 REFER")
+		}
+		h.HangUp(c, s1)
+
+		const reason, card = `Q.850;cause=21;text="v=analytics1;url=https://gw2.voice.example/redress;email=ops@voice.example"`, "<https://voice.example/card>;purpose=jwscard"
+		c, invite = h.Offer(caller, s1, speakops)
+		s1.Reply(invite, 603, "Reason: "+reason, "Call-Info: "+card)
+		rejection := caller.Want("603")
+		h.Check(rejection, "Reason", reason)
+		h.Check(rejection, "Call-Info", card)
+		c.AckFailure(rejection)
+	}, "  - id: caller\n", hidden, `"192.0.2.101"`, `"10.99.0.0/24"`, "sip:198.51.100.2:5060", "sip:gw2.voice.example:5060")
+}
+
+func TestProfileDecidesOnXHeadersOfByeAndRefer(t *testing.T) {
+	for headers, want := range map[string][2]string{
+		"{}":                          {"1", "2"},
+		`{ strip_upstream: ["X-*"] }`: {"", ""},
+		`{ strip_upstream: ["X-*"], pass_bye_refer: [ X-Context, "X-Speak*" ] }`: {"1", ""},
+	} {
+		Run(t, func(h *H) {
+			caller, s1 := h.Caller(), h.S1()
+			_, invite := h.Talk(caller, s1, speakops)
+			for i, method := range []string{"INFO", "REFER", "BYE"} {
+				s1.Callee(invite, method, i+1, "X-Context: 1", "X-Node: 2", "X-SpeakOps-Route: legacy", "Refer-To: <tel:+12025550177>")
+				request, want := caller.Want(method), want
+				if method == "INFO" {
+					want = [2]string{}
+				}
+				h.Check(request, "X-Context", want[0])
+				h.Check(request, "X-Node", want[1])
+				h.Check(request, "X-SpeakOps-Route", "")
+				caller.Reply(request, 200)
+				s1.Want("200 " + method)
+			}
+		}, "  - id: caller\n", hidden, "\nroutes:\n", "\nprofiles: [ { name: generic, headers: "+headers+" } ]\nroutes:\n")
+	}
 }

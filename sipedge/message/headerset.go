@@ -6,6 +6,7 @@ type HeaderSet struct {
 	known    [kinds]bool
 	names    []string
 	prefixes []string
+	except   *HeaderSet
 }
 
 // NewHeaderSet makes a set of names such as "P-Asserted-Identity" or "X-*".
@@ -34,9 +35,19 @@ func (s *HeaderSet) addPrefix(p string) {
 	}
 }
 
+// Except returns the set without the headers of other. s must not be a result of Except.
+func (s *HeaderSet) Except(other *HeaderSet) *HeaderSet {
+	rest := *s
+	rest.except = other
+	return &rest
+}
+
 // Has says whether a header is in the set; a nil set holds nothing.
 func (s *HeaderSet) Has(h *Header) bool {
 	if s == nil {
+		return false
+	}
+	if s.except != nil && s.except.Has(h) {
 		return false
 	}
 	if h.Kind != Other {

@@ -25,6 +25,7 @@ func (p *Profile) compileHeaders(s Spec) {
 	p.trusted = slices.Concat(gateway, s.StripTrusted)
 	p.inward = [2]*message.HeaderSet{message.NewHeaderSet(p.untrusted...), message.NewHeaderSet(p.trusted...)}
 	p.upstreamNames = append(slices.Clone(s.StripUpstream), ours)
+	p.passByeRefer = message.NewHeaderSet(s.PassByeRefer...).Except(message.NewHeaderSet(ours))
 	p.upstream = message.NewHeaderSet(p.upstreamNames...)
 }
 
@@ -51,4 +52,10 @@ func (p *Profile) Upstream(extra ...string) *message.HeaderSet {
 		return p.upstream
 	}
 	return message.NewHeaderSet(slices.Concat(p.upstreamNames, extra)...)
+}
+
+// UpstreamByeRefer is Upstream for BYE and REFER, whose X- headers carry data for the
+// carrier's side, such as the context of a transfer.
+func (p *Profile) UpstreamByeRefer(extra ...string) *message.HeaderSet {
+	return p.Upstream(extra...).Except(p.passByeRefer)
 }

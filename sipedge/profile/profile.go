@@ -43,6 +43,7 @@ type Spec struct {
 	StripTrusted   []string // from requests of a trunk whose identity is
 	StripGateway   []string // towards gateways, in either case
 	StripUpstream  []string // from everything sent towards the trunk
+	PassByeRefer   []string // exceptions to StripUpstream in BYE and REFER
 
 	Answers map[Outcome]Answer // for each Outcome but Relayed
 }
@@ -61,6 +62,7 @@ type Profile struct {
 
 	untrusted, trusted []string
 	upstreamNames      []string
+	passByeRefer       *message.HeaderSet
 	upstream           *message.HeaderSet
 	inward             [2]*message.HeaderSet // by trust
 }

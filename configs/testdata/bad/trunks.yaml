@@ -5,7 +5,7 @@ sip:
     - { name: tls, transport: tls, address: "192.0.2.1:5061", cert: /good.crt, key: "file:/good.key" }
 trunks:
   - { id: a, sources: [ "198.51.100.0/24" ] }
-  - { id: a, sources: [ "198.51.101.1/24", "198.51.102.0/24:99999", "sip.example.com", "2001:db8::/129" ] }
+  - { id: a, sources: [ "198.51.101.1/24", "198.51.102.0/24:99999", "192.0.2.300", "2001:db8::/129" ] }
   - { id: c, sources: [ "198.51.100.0/24" ] }
   - { id: d, sources: [ "198.51.100.0/24:5060", "198.51.103.1", "198.51.103.1" ] }
   - { id: e, listener: udp, sources: [ "198.51.100.0/24" ] }

@@ -30,10 +30,10 @@ func (w *Writer) ToCaller(b *Border, t *Trunk, m *message.Message, sw *Swap, add
 func (w *Writer) upstream(b *Border, t *Trunk, m *message.Message, begun *RouteSet, listener int, e *message.Edit, dst []byte) []byte {
 	w.nameCaller(b, m, e)
 	if t != nil {
-		e.Strip = t.StripOut
+		e.Strip = t.strip(m)
 		w.withholdUpstream(b, m, e)
 		if t.Hide {
-			w.hide(b, m, listener, e, begun)
+			w.hide(b, t, m, listener, e, begun)
 		}
 	}
 	if m.Status >= 300 { // no dialog comes of it, and its token is the callee's
@@ -119,11 +119,11 @@ func (w *Writer) Forward(b *Border, m *message.Message, in *InDialog, branch *Br
 	}
 	w.nameCaller(b, m, &e)
 	if in.Trunk != nil {
-		e.Strip = in.Trunk.StripOut
+		e.Strip = in.Trunk.strip(m)
 		w.withholdUpstream(b, m, &e)
 		if in.Trunk.Hide {
 			e.DropVias = true // restoreVias puts them back on the responses
-			w.hide(b, m, in.Out, &e, in.Begun)
+			w.hide(b, in.Trunk, m, in.Out, &e, in.Begun)
 		}
 	}
 	return m.Append(dst, &e)

@@ -28,8 +28,8 @@ type RouteSet struct {
 // URI, and the route set in the order in which the trunk's requests need it: that of the
 // message, or inside of a dialog the one that it began with, which no later message
 // changes (RFC 3261 section 12.2).
-func (w *Writer) hide(b *Border, m *message.Message, out int, e *message.Edit, begun *RouteSet) {
-	w.hideURIs(b, m, out, e)
+func (w *Writer) hide(b *Border, t *Trunk, m *message.Message, out int, e *message.Edit, begun *RouteSet) {
+	w.hideURIs(b, t, m, out, e, begun)
 	inner, rest := b.splitRoutes(m)
 	rest, joint := b.joinOwn(rest, out)
 	if len(inner) > 0 || joint {

@@ -8,6 +8,7 @@
 package rewrite
 
 import (
+	"cmp"
 	"net/netip"
 
 	"github.com/speakops/sipedge/routing/e164"
@@ -23,6 +24,8 @@ type Border struct {
 	// Internal says whether an address belongs to the called side, or is only reached
 	// from networks of one's own. Trunks with Hide never see such an address.
 	Internal func(netip.Addr) bool
+	// InternalName is Internal for a host name in lower case. It may be nil.
+	InternalName func(string) bool
 }
 
 // Trunk is what of a trunk decides how messages from and to it are written.
@@ -35,6 +38,29 @@ type Trunk struct {
 
 	StripIn  *message.HeaderSet // headers that do not pass to a gateway
 	StripOut *message.HeaderSet // headers that do not pass to the trunk
+
+	// Instead of StripOut, if not nil: for BYE and REFER, and for responses that offer redress.
+	StripByeRefer, StripRedress *message.HeaderSet
+
+	// Owns reports whether an address is the trunk's own, and so is not hidden from it. It may be nil.
+	Owns func(netip.Addr) bool
+}
+
+// strip returns the headers of m that do not pass to the trunk.
+func (t *Trunk) strip(m *message.Message) *message.HeaderSet {
+	switch {
+	case m.Request && (m.Method == message.BYE || m.Method == message.REFER):
+		return cmp.Or(t.StripByeRefer, t.StripOut)
+	case offersRedress(m):
+		return cmp.Or(t.StripRedress, t.StripOut)
+	}
+	return t.StripOut
+}
+
+// offersRedress reports whether m rejects a call as unwanted. Its Reason or Call-Info tells the
+// caller where to dispute that (603+ of ATIS-1000099, RFC 8688).
+func offersRedress(m *message.Message) bool {
+	return m.Status == 603 || m.Status == 607 || m.Status == 608
 }
 
 // Writer writes messages. It keeps buffers from one message to the next: what a

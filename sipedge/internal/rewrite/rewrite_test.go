@@ -230,7 +230,7 @@ func TestHiddenDialog(t *testing.T) {
 	for _, sips := range []bool{false, true} {
 		scheme := map[bool]string{false: "sip:", true: "sips:"}[sips]
 		callee, caller := callToken(b, token.ToCaller), token.Token{Direction: token.ToCallee, Call: [12]byte{7}, Expires: 1}
-		m := read(t, "SIP/2.0 200 OK", "Via: SIP/2.0/UDP 10.20.0.1;branch=z9hG4bKx, SIP/2.0/TLS 198.51.100.7;branch=z9hG4bK1", "To: <sip:c@d>;tag=b", "Server: gateway 10.20.0.9",
+		m := read(t, "SIP/2.0 200 OK", "Via: SIP/2.0/UDP 10.20.0.1;branch=z9hG4bKx, SIP/2.0/TLS 198.51.100.7;branch=z9hG4bK1", "To: <sip:c@d>;tag=b", "Path: <sip:10.20.0.9>",
 			"Record-Route: <sip:10.20.0.8;lr>, <sip:"+callee+"@10.20.0.1:5060;lr>, <"+scheme+"r2@203.0.113.10:5061;transport=tls;lr>", "Contact: <sip:callee@10.20.0.9>;x=1")
 		sw := Swap{Old: []byte(callee), Token: caller, CallerTag: []byte("a")}
 		answer := w.ToCaller(b, hiding, m, &sw, []byte("X-Of-Ours: 1\r\n"), nil, outside, nil)
