@@ -2,6 +2,7 @@ package sipedge
 
 import (
 	"bytes"
+	"net/netip"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/call"
@@ -36,6 +37,11 @@ func (e *Edge) readopt(list []records.Dialog) {
 			// The gateway may no longer be configured, or its name may lead elsewhere.
 			e.named.note(r.Callee.Flow.Peer.Addr(), r.Expires)
 			e.named.note(named.Addr(), r.Expires)
+		}
+		if a := r.Caller.Flow.Peer.Addr(); d.trunk != nil && d.trunk.resolved.Load() != nil { // its names may have moved
+			if until, _ := top.formerSource(a); until.Before(r.Expires) {
+				top.former.Insert(netip.PrefixFrom(a, a.BitLen()), r.Expires)
+			}
 		}
 		d.places.retake(e, d.trunk, r)
 		d.session.insert = d.trunk != nil && d.trunk.SessionTimer

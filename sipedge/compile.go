@@ -84,7 +84,14 @@ func (e *Edge) compile(c *configs.Edge, before *topology) (*topology, error) {
 	if top.set, err = e.gateways.Compile(list); err != nil {
 		return nil, err
 	}
-	top.gatherFormer()
+	if top.listed = top.sources; len(top.namedSources) > 0 {
+		var known sourceAddrs
+		if before != nil {
+			known = before.resolved
+		}
+		top.applySources(e.resolveSources(e.bgCtx, top.namedSources, known))
+	}
+	top.gatherFormer(FormerFor)
 	top.study(c)
 	return top.topology, nil
 }
@@ -129,6 +136,10 @@ func (top *compiler) addTrunks(c *configs.Edge, profiles map[string]*profile.Pro
 		}
 		at := top.listenerByName(t.Listener)
 		for _, src := range t.Sources {
+			if src.Name != "" {
+				top.namedSources = append(top.namedSources, namedSource{src.Name, &claim{one, src.Port, at, t.TLSSubject, false}})
+				continue
+			}
 			one.sources = append(one.sources, src.Prefix)
 			claims, _ := top.sources.Get(src.Prefix)
 			one.anywhere = one.anywhere || one.user != nil && configs.Wide(src.Prefix)
@@ -299,11 +310,11 @@ func clientTLS(t configs.ClientTLS) (c gateway.ClientTLS, err error) {
 }
 
 // gatherFormer remembers the sources of trunks that are gone now.
-func (top *compiler) gatherFormer() {
+func (top *compiler) gatherFormer(keep time.Duration) {
 	if top.before == nil {
 		return
 	}
-	until := time.Now().Add(FormerFor)
+	until := time.Now().Add(keep)
 	for prefix := range top.before.sources.All() {
 		if _, still := top.sources.Get(prefix); !still {
 			top.former.Insert(prefix, until)

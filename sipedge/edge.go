@@ -232,6 +232,7 @@ func (e *Edge) Serve(ctx context.Context) error {
 	g.Go(func() error { return ended(e.layer.Serve(inner)) })
 	g.Go(func() error { return ended(e.gateways.Run(inner)) })
 	g.Go(func() error { return ended(e.alerts.floods.Run(inner)) })
+	g.Go(func() error { return e.followSources(inner) })
 	g.Go(func() error { return ended(e.lines.Run(inner)) })
 	g.Go(func() error {
 		defer stop()

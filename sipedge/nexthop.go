@@ -174,7 +174,8 @@ func (t *trunk) has(a, known netip.Addr) bool {
 			return true
 		}
 	}
-	return false
+	resolved := t.resolved.Load()
+	return resolved != nil && slices.Contains(*resolved, a)
 }
 
 // toGateway permits the sealed address, those of configured gateways, and what

@@ -4,6 +4,7 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/gaissmai/bart"
@@ -28,14 +29,17 @@ import (
 // routes and listeners. It is immutable; a reload makes a new one and swaps the
 // pointer, while calls keep what they pinned.
 type topology struct {
-	config      *configs.Edge
-	edgeHash    uint32
-	listeners   []listener
-	border      rewrite.Border
-	trunks      []*trunk
-	trunkByHash map[uint32]*trunk
-	sources     *bart.Table[[]*claim]
-	byName      []*claim // trunks known by certificate
+	config       *configs.Edge
+	edgeHash     uint32
+	listeners    []listener
+	border       rewrite.Border
+	trunks       []*trunk
+	trunkByHash  map[uint32]*trunk
+	sources      *bart.Table[[]*claim]
+	listed       *bart.Table[[]*claim] // sources without the addresses of names
+	namedSources []namedSource
+	resolved     sourceAddrs
+	byName       []*claim // trunks known by certificate
 	// byCertificate says that a certificate makes a difference for some trunk.
 	byCertificate bool
 	hasNAT        bool // some trunk has nat: true
@@ -73,6 +77,7 @@ type trunk struct {
 	diagnostics bool
 	trace       bool
 	sources     []netip.Prefix
+	resolved    atomic.Pointer[[]netip.Addr] // of its sources by name; nil without any
 	stats       *observe.Trunk
 	subject     string               // the name its certificate proves, "" when it needs none
 	tls         *transport.TLSTarget // whom we expect behind a connection of ours, nil when nobody is named

@@ -31,6 +31,9 @@ func (z *zone) Refresh(ctx context.Context, q locate.Query) (locate.Answer, erro
 	if !ok {
 		return locate.Answer{}, locate.ErrNotFound
 	}
+	if list == "timeout" {
+		return locate.Answer{}, context.DeadlineExceeded
+	}
 	server := locate.Server{Name: q.Host, Proto: q.Proto}
 	for addr := range strings.FieldsSeq(list.(string)) {
 		server.Addrs = append(server.Addrs, netip.AddrPortFrom(netip.MustParseAddr(addr), cmp.Or(q.Port, 5060)))
@@ -196,4 +199,43 @@ func TestSignalingBehindNAT(t *testing.T) {
 			caller.Silent()
 		}, "  - id: caller\n", "  - id: caller\n    nat: true\n")
 	}
+}
+
+func TestTrunkSourceByName(t *testing.T) {
+	for _, name := range []string{"running", "restarted"} {
+		t.Run(name, func(t *testing.T) {
+			byName := []string{`[ "192.0.2.100", "192.0.2.101" ]`, `[ sbc.example, unknown.example ]`}
+			runWithNames(t, func(h *H, z *zone) {
+				first, second, s1 := h.Who("first", "192.0.2.101:5060"), h.Who("second", "192.0.2.102:5060"), h.S1()
+				second.Invite(speakops)
+				second.Silent()
+				c, _ := h.Talk(first, s1, speakops)
+				z.Store("sbc.example", "192.0.2.102")
+				if name == "restarted" {
+					h.Crash()
+					h.Start()
+				}
+				h.After(2 * time.Hour)
+				other, _ := h.Talk(second, s1, speakops)
+				h.HangUp(other, s1)
+				refused := first.Invite(speakops)
+				refused.AckFailure(first.Want("403"))
+				h.HangUp(c, s1) // its call goes on
+
+				z.Store("sbc.example", "timeout")
+				h.After(time.Hour)
+				other, _ = h.Talk(second, s1, speakops)
+				h.HangUp(other, s1)
+			}, byName...)
+		})
+	}
+}
+
+func TestSourceNameTakesNoListedAddress(t *testing.T) {
+	runWithNames(t, func(h *H, _ *zone) {
+		caller, s1 := h.Who("caller", "192.0.2.101:5060"), h.S1()
+		c, _ := h.Talk(caller, s1, speakops)
+		h.HangUp(c, s1)
+		h.CDR(`"trunk":"caller"`)
+	}, `"192.0.2.100", "192.0.2.101"`, `"192.0.2.0/24"`, "trunks:\n", "trunks:\n  - { id: named, sources: [ sbc.example ] }\n")
 }

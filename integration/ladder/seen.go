@@ -46,6 +46,8 @@ var unseen = map[string]string{
 	"TestServerNamedByName":                     "the memory of the last run is gone",
 	"TestGatewayNameMovesDuringACall/restart":   "the memory of the last run is gone",
 	"TestReplacesFollowsTheCall/restarted":      "the memory of the last run is gone",
+	"TestTrunkSourceByName/running":             "nothing of a stranger is looked at",
+	"TestTrunkSourceByName/restarted":           "nothing of a stranger is looked at",
 	"TestPanicCostsOneCall":                     "the ACK of a call that panicked",
 	"TestCallerLimit":                           "the memory of the last run is gone",
 	"TestDigestTrunk":                           "a question for a password is no refusal",
