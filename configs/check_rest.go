@@ -55,6 +55,7 @@ func (c *checker) redis() {
 func (c *checker) clientTLS(path string, t ClientTLS) {
 	c.pair(path, t.Cert, t.Key)
 	c.authorities(under(path, "ca"), t.CA)
+	c.cipherSuites(under(path, "cipher_suites"), t.CipherSuites)
 	if p := under(path, "server_name"); t.ServerName != "" && !isHost(t.ServerName) {
 		c.mistake(p, c.show(p, t.ServerName)+" is not a host name", "write the name in the peer's certificate")
 	}

@@ -56,8 +56,9 @@ func (c *checker) listener(path string, l Listener) {
 		c.mistake(p, l.ReceiveBuffer.String()+" is out of range", "write 64KiB to 256MiB")
 	}
 	c.advertise(path, l)
+	c.listenerOptions(path, l)
 	if l.Transport != "tls" {
-		for _, key := range []string{"cert", "key", "client_ca"} {
+		for _, key := range []string{"cert", "key", "client_ca", "certificates", "cipher_suites"} {
 			if p := under(path, key); c.given(p) {
 				c.mistake(p, "only a tls listener uses it", "remove it or write transport: tls")
 			}

@@ -34,6 +34,9 @@ sip:
       cert: /etc/sipedge/tls.crt
       key: "file:/etc/sipedge/tls.key"
       client_ca: /etc/sipedge/trunks-ca.crt
+      # certificates: [ { cert: other.crt, key: "file:other.key" } ]   # further ones, chosen by SNI; cert is the default
+      # cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_RSA_WITH_AES_128_CBC_SHA ]   # of TLS 1.2; replaces Go's defaults
+      # proxy_protocol_from: [ "10.20.0.8/30" ]   # tcp and tls: load balancers that send a PROXY header (version 1 or 2)
     - { name: inside-udp, transport: udp, address: "10.20.0.1:5060", media_address: "10.20.0.1" }
   # Trunks with hide do not see these domains (with their subdomains) and networks in URIs. Private addresses and
   # names, and those of gateways, are always hidden. Default: none.
@@ -78,7 +81,7 @@ trunks:                               # who may send us calls, and how their pro
     tls_subject: sbc.wholesale.example   # the domain its client certificate proves (RFC 5922); no wildcards
     # Its calls are hung up over the connections it has open. Where there is none, one is opened to it, whose
     # certificate has this name in it; default: tls_subject, else the address itself.
-    tls: { server_name: sbc.wholesale.example }   # also ca, cert and key, as for gateways
+    tls: { server_name: sbc.wholesale.example }   # also ca, cert, key and cipher_suites, as for gateways
     default_country: US
     trust: { identity: true, routing_number: true }
     # digest: { username: acme, password: "file:...", realm: ... }   # a password beside its addresses
@@ -125,6 +128,7 @@ routes:                               # where an authority's calls go
           srtp: passthrough           # passthrough, required, never: whether media to this gateway is encrypted
           asymmetric_rtp: false       # as for trunks
           # cert, key: shown when the gateway asks; many want its usage to include client authentication
+          # cipher_suites: as for listeners
           tls: { ca: /etc/sipedge/legacy-ca.crt, server_name: legacy-b.example.net }
     no_answer: 2s                     # an address that does not respond at all: try the next one, if there is one
     progress: 4s                      # a gateway that says only 100

@@ -60,6 +60,17 @@ type Listener struct {
 	ReceiveBuffer ByteSize `yaml:"receive_buffer"` // of each UDP socket; default 4 MiB
 
 	MediaAddress netip.Addr `yaml:"media_address"` // written into SDP sent through this listener; default: media.address
+
+	// These lists are pointers, so that a Listener stays comparable; nil is none.
+	Certificates      *[]Certificate `yaml:"certificates"`        // further ones, chosen by the name that a client asks for (SNI)
+	CipherSuites      *[]string      `yaml:"cipher_suites"`       // of TLS 1.2, by IANA name; default: Go's
+	ProxyProtocolFrom *[]Source      `yaml:"proxy_protocol_from"` // load balancers whose connections begin with a PROXY header
+}
+
+// Certificate is a certificate file with its private key.
+type Certificate struct {
+	Cert string `yaml:"cert"`
+	Key  Secret `yaml:"key"`
 }
 
 // Trunk is who may send us calls, and how their provider speaks.
@@ -177,6 +188,8 @@ type ClientTLS struct {
 	Cert       string `yaml:"cert"`
 	Key        Secret `yaml:"key"`
 	ServerName string `yaml:"server_name"`
+
+	CipherSuites *[]string `yaml:"cipher_suites"` // of TLS 1.2, by IANA name; nil: Go's defaults
 }
 
 // Probe asks a gateway for life; Method "" or none turns it off.

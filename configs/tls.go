@@ -11,7 +11,7 @@ import (
 // Config is the client side of a TLS connection, 1.2 or newer. File names that
 // are relative have been resolved by Load.
 func (t ClientTLS) Config() (*tls.Config, error) {
-	c := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: t.ServerName}
+	c := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: t.ServerName, CipherSuites: cipherSuiteIDs(t.CipherSuites)}
 	if t.CA != "" {
 		pool, err := readPool(t.CA)
 		if err != nil {
@@ -34,10 +34,21 @@ func (t ClientTLS) Config() (*tls.Config, error) {
 // it only asks for one, and a bad one counts as none.
 func (l Listener) ServerConfig() (*tls.Config, error) {
 	c, err := ServerTLS{Cert: l.Cert, Key: l.Key, ClientCA: l.ClientCA}.Config()
-	if err == nil && l.ClientCA != "" {
+	if err != nil {
+		return nil, err
+	}
+	if l.ClientCA != "" {
 		c.ClientAuth = tls.VerifyClientCertIfGiven
 	}
-	return c, err
+	c.CipherSuites = cipherSuiteIDs(l.CipherSuites)
+	for _, more := range optional(l.Certificates) { // crypto/tls takes the first that fits the client, else cert
+		pair, err := readPair(more.Cert, more.Key)
+		if err != nil {
+			return nil, err
+		}
+		c.Certificates = append(c.Certificates, pair)
+	}
+	return c, nil
 }
 
 // Config is the server side of TLS, 1.2 or newer. With a client_ca every client
@@ -94,6 +105,10 @@ func (e *Edge) resolve(dir string) {
 	absolute(&e.Edge.DataDir)
 	for i := range e.SIP.Listen {
 		absolute(&e.SIP.Listen[i].Cert, &e.SIP.Listen[i].ClientCA)
+		more := optional(e.SIP.Listen[i].Certificates)
+		for j := range more {
+			absolute(&more[j].Cert)
+		}
 	}
 	if t := e.Redis.TLS; t != nil {
 		absolute(&t.CA, &t.Cert)

@@ -55,18 +55,23 @@ func ask(t *tls.Config) {
 	t.WrapSession, t.UnwrapSession = t.EncryptTicket, t.DecryptTicket
 }
 
-// expiry yields how long each listener's certificate is still valid.
+// expiry yields how long all certificates of each listener are still valid.
 func (c *certificates) expiry(e *Edge) func(yield func(string, time.Duration)) {
 	return func(yield func(string, time.Duration)) {
 		top := e.topology.Load()
 		for i := range c.at {
 			t := c.at[i].Load()
-			if t == nil || len(t.Certificates) == 0 || len(t.Certificates[0].Certificate) == 0 {
+			if t == nil {
 				continue
 			}
-			leaf, err := x509.ParseCertificate(t.Certificates[0].Certificate[0])
-			if err == nil {
-				yield(top.listeners[i].name, time.Until(leaf.NotAfter))
+			var left []time.Duration
+			for _, pair := range t.Certificates {
+				if leaf, err := x509.ParseCertificate(pair.Certificate[0]); err == nil {
+					left = append(left, time.Until(leaf.NotAfter))
+				}
+			}
+			if len(left) > 0 {
+				yield(top.listeners[i].name, slices.Min(left))
 			}
 		}
 	}

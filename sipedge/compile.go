@@ -293,6 +293,9 @@ func (top *compiler) hop(r *route, rc configs.Route, g configs.Gateway, index in
 
 func clientTLS(t configs.ClientTLS) (c gateway.ClientTLS, err error) {
 	c.ServerName, c.Key = t.ServerName, t.Key.Reveal()
+	if t.CipherSuites != nil {
+		c.CipherSuites = strings.Join(*t.CipherSuites, " ")
+	}
 	for _, f := range []struct {
 		path string
 		into *string

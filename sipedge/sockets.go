@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"log/slog"
+	"net/netip"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ func (e *Edge) transportOptions(c *configs.Edge) transport.Options {
 	o := transport.Options{Net: e.parts.Net, PerSourceConns: c.Limits.PerSourceConns, MaxConns: c.Limits.Conns, Logf: e.alerts.socketsLog, Waited: e.waited, Backlog: e.queues.backlog, Stranger: e.strangers.stranger, Dropped: e.alerts.dropped, Unsent: e.sent, Handshake: e.strangers.handshake, Unproven: e.strangers.unproven}
 	for i, l := range c.SIP.Listen {
 		one := transport.Listener{Name: l.Name, Proto: protoNamed(l.Transport), Address: l.Address, Sockets: l.Sockets, ReceiveBuffer: int(l.ReceiveBuffer)}
+		one.Proxied = func(a netip.Addr) bool { return e.topology.Load().config.SIP.Listen[i].Proxied(a) }
 		if one.Proto == transport.TLS {
 			one.TLS = e.certs.at[i].Load().Clone()
 			one.TLS.GetConfigForClient = func(*tls.ClientHelloInfo) (*tls.Config, error) { return e.certs.at[i].Load(), nil }

@@ -3,21 +3,21 @@ edge: { id: edge-1 }
 sip:
   listen:
     - { transport: udp, address: "192.0.2.1:5060" }
-    - { transport: tls, address: "192.0.2.1:5061", cert: /good.crt, key: "file:/good.key" }
+    - { transport: tls, address: "192.0.2.1:5061", cert: /good.crt, key: "file:/good.key", certificates: [ { cert: /good.crt, key: "file:/good.key" } ], proxy_protocol_from: [ 10.20.0.8 ], cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] }
 redis:
   mode: sentinel
   addresses: [ "127.0.0.1:26379", "sentinel-b.example.net:26379" ]
   sentinel_master: numbers
   sentinel_username: sentinel
   sentinel_password: "file:/sentinel.password"
-  tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: redis.example.net }
+  tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: redis.example.net, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] }
 trunks:
   - id: anchored
     sources: [ "198.51.100.0/24" ]
     media: anchor
     nat: true
     hide: true
-    tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sbc.example.net }
+    tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sbc.example.net, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] }
     trust: { test_override: true }
   - id: roaming
     sources: [ "203.0.113.64/26" ]
@@ -33,12 +33,12 @@ routes:
     gateways:
       - id: lg1
         uri: "sips:gw.example.net"
-        egress: { trace: true, tls: { cert: /good.crt, key: "file:/good.key", server_name: gw.example.net } }
+        egress: { trace: true, tls: { cert: /good.crt, key: "file:/good.key", server_name: gw.example.net, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] } }
   - { id: testlines, authority: speakops, builtin: testline }
 defaults: { legacy: legacy-main, speakops: testlines }
 cutover: { lead: 3s, guard: 1s, init: auto, prepare_timeout: 5s, settle_grace: 24h, require_second_person: false, test_trunk: anchored,
            test_carrier: { name: acme, uri: "sip:sip.carrier.example;transport=tls", username: acme, password: "file:/webhook.secret", callers: [ "+12025550199" ],
-                           tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sip.carrier.example } },
+                           tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sip.carrier.example, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] } },
            webhooks: [ { url: "https://ops.example.com/hook", secret: "file:/webhook.secret" } ] }
 carriers:
   listen: "0.0.0.0:8443"

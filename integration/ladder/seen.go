@@ -48,6 +48,7 @@ var unseen = map[string]string{
 	"TestReplacesFollowsTheCall/restarted":      "the memory of the last run is gone",
 	"TestTrunkSourceByName/running":             "nothing of a stranger is looked at",
 	"TestTrunkSourceByName/restarted":           "nothing of a stranger is looked at",
+	"TestTLSOptions":                            "TLS on the wire cannot be read",
 	"TestPanicCostsOneCall":                     "the ACK of a call that panicked",
 	"TestCallerLimit":                           "the memory of the last run is gone",
 	"TestDigestTrunk":                           "a question for a password is no refusal",

@@ -17,6 +17,8 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/gateway/health"
@@ -55,9 +57,10 @@ type Probe struct {
 // texts, "" for none. It is comparable: connections outlive a reload that
 // leaves it as it was.
 type ClientTLS struct {
-	CA         string // trusted roots (the machine's)
-	Cert, Key  string // the edge's own certificate with its chain
-	ServerName string // whom the certificate must name (the URI's host, RFC 5922 section 4)
+	CA           string // trusted roots (the machine's)
+	Cert, Key    string // the edge's own certificate with its chain
+	ServerName   string // whom the certificate must name (the URI's host, RFC 5922 section 4)
+	CipherSuites string // of TLS 1.2: IANA names, separated by spaces (Go's defaults)
 }
 
 // Target is one address to send to, with what sending there takes.
@@ -122,6 +125,11 @@ func (p Probe) timeout() time.Duration {
 // target compiles the identity for TLS towards a gateway whose URI names host.
 func (c ClientTLS) target(host string) (*transport.TLSTarget, error) {
 	conf := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: cmp.Or(c.ServerName, host)}
+	for _, suite := range append(tls.CipherSuites(), tls.InsecureCipherSuites()...) {
+		if slices.Contains(strings.Fields(c.CipherSuites), suite.Name) {
+			conf.CipherSuites = append(conf.CipherSuites, suite.ID)
+		}
+	}
 	if c.CA != "" {
 		conf.RootCAs = x509.NewCertPool()
 		if !conf.RootCAs.AppendCertsFromPEM([]byte(c.CA)) {
