@@ -35,6 +35,13 @@ type Carrier struct {
 	Path     string            `yaml:"path"`     // of type other: where an order is, with {id} for its number
 	Fields   map[string]string `yaml:"fields"`   // of type other: where an answer has its status, numbers, date, ...
 	Webhook  CarrierHook       `yaml:"webhook"`
+
+	ClientID     string `yaml:"client_id"` // OAuth client credentials; they take precedence over token and password
+	ClientSecret Secret `yaml:"client_secret"`
+	TokenURL     string `yaml:"token_url"` // default: the carrier's own, unless url is set
+
+	AutoImport  bool     `yaml:"auto_import"` // import new open orders automatically
+	Connections []string `yaml:"connections"` // the carrier's IDs of the SIP connections that lead to the edges
 }
 
 // CarrierHook is how a carrier's webhooks prove that they are its own.
@@ -80,13 +87,27 @@ func (c *checker) carriers() {
 				c.mistake(under(path, "zone"), c.show(under(path, "zone"), a.Zone)+" is no time zone", "write an IANA name such as America/Chicago")
 			}
 		}
-		if a.Token.IsZero() && (a.Username == "" || a.Password.IsZero()) {
-			c.mistake(path, "has no credentials", "give token, or username and password")
-		}
+		c.carrierCredentials(path, &a)
 		c.carrierNeeds(path, &a)
 		for _, word := range slices.Sorted(maps.Keys(a.States)) {
 			c.enum(under(under(path, "states"), word), a.States[word], carrierStates...)
 		}
+	}
+}
+
+func (c *checker) carrierCredentials(path string, a *Carrier) {
+	kind := cmp.Or(a.Type, a.Name)
+	c.carrierURL(under(path, "token_url"), a.TokenURL)
+	switch oauth := a.ClientID != "" || !a.ClientSecret.IsZero() || a.TokenURL != ""; {
+	case oauth && (a.ClientID == "" || a.ClientSecret.IsZero()):
+		c.mistake(path, "has incomplete OAuth credentials", "give both client_id and client_secret")
+	case oauth && a.TokenURL == "" && (a.URL != "" || kind != "bandwidth" && kind != "sinch"):
+		c.mistake(under(path, "token_url"), "is missing", "give the OAuth token endpoint; it has a default only for bandwidth and sinch without url")
+	case oauth || !a.Token.IsZero():
+	case a.Username == "" || a.Password.IsZero():
+		c.mistake(path, "has no credentials", "give token, username and password, or client_id and client_secret")
+	case kind == "bandwidth" && a.URL == "":
+		c.warn(under(path, "password"), "Bandwidth retired API passwords on 2026-12-02; use client_id and client_secret")
 	}
 }
 
@@ -126,6 +147,9 @@ func (c *checker) carrierNeeds(path string, a *Carrier) {
 	}
 	if kind != "other" {
 		return
+	}
+	if a.AutoImport {
+		c.mistake(under(path, "auto_import"), "is not supported for type other, which has no order list", "remove it")
 	}
 	for _, needed := range [][2]string{{"url", a.URL}, {"path", a.Path}, {"fields.status", a.Fields["status"]}, {"fields.numbers", a.Fields["numbers"]}} {
 		if needed[1] == "" {

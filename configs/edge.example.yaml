@@ -224,6 +224,11 @@ carriers:                             # port orders that cutoverctl orders impor
   # accounts:
   #   - name: telnyx
   #     token: "file:telnyx.key"      # or username and password; bandwidth and sinch also need account
+  #     client_id: "..."              # OAuth instead of token or password: required by bandwidth, recommended by sinch
+  #     client_secret: "file:..."
+  #     token_url: "https://..."      # OAuth token endpoint; default: the carrier's own, unless url is set
+  #     auto_import: true             # import new open orders automatically; default: false
+  #     connections: [ "1293384261" ] # the carrier's IDs of the SIP connections that lead to the edges; lint warns about others
   #     webhook: { key: "file:telnyx-public.key" }
   #     type: telnyx                  # which API it speaks: bandwidth, sinch, telnyx, twilio or other (JSON, with path and fields); default: the name
   #     url: "https://..."            # of the API, such as a sandbox's; default: the carrier's own

@@ -106,6 +106,12 @@ func drawOrder(p *paper, o *admin.Order) {
 	}
 	if c := o.CarrierOrder; c != nil {
 		p.line("at %s  %s  %s", c.Carrier, p.in(bold, orElse(c.Status, "(not fetched yet)")), p.in(faint, supportOf(c)))
+		if b := c.Binding; b != nil && len(b.Connections) > 0 {
+			p.line("SIP connection: %s", printable(strings.Join(b.Connections, ", ")))
+		}
+		if b := c.Binding; b != nil && b.Unbound > 0 {
+			p.line("%s", p.in(wary, "no SIP connection for "+count(b.Unbound, "number")))
+		}
 		for _, id := range c.Others {
 			p.line("%s", p.in(wary, "another order of the same submission is not here: cutoverctl orders import "+c.Carrier+":"+id))
 		}

@@ -10,7 +10,8 @@ import (
 )
 
 type ordersImportCmd struct {
-	From        string `arg:"" placeholder:"CARRIER:ORDER" help:"The carrier, as carriers.accounts of the configuration names it, and its number of the order."`
+	From        string `arg:"" optional:"" placeholder:"CARRIER:ORDER" help:"The carrier, as carriers.accounts of the configuration names it, and its number of the order."`
+	All         bool   `help:"Import every open order that is not here yet: from all carriers, or from the one named as CARRIER."`
 	Order       string `placeholder:"ID" help:"Name of the order here, or of one that is there and is to follow the carrier (CARRIER-ORDER)."`
 	Customer    string `placeholder:"CUSTOMER" help:"Whose the numbers are (what their records say, else the carrier's reference)."`
 	Losing      string `placeholder:"PROVIDER" help:"Whom the numbers leave (what their records say, else the carrier)."`
@@ -21,8 +22,11 @@ type ordersImportCmd struct {
 
 // Run implements the command.
 func (c *ordersImportCmd) Run(ctx context.Context, d *desk) error {
+	if c.All {
+		return c.importAll(ctx, d)
+	}
 	if name, id, _ := strings.Cut(c.From, ":"); name == "" || id == "" {
-		return badUsage{fmt.Errorf("%.80q names no order of a carrier; write it as telnyx:ORDER", c.From)}
+		return badUsage{fmt.Errorf("%.80q names no order of a carrier; write it as telnyx:ORDER, or use --all", c.From)}
 	}
 	edge, err := d.edge()
 	if err != nil {

@@ -64,6 +64,7 @@ func shadedRequest(r *admin.PortOut, text string) cell {
 func drawPortOut(p *paper, r *admin.PortOut) {
 	says := shadedRequest(r, r.Says)
 	p.line("%s", p.in(says.shade, says.text))
+	drawReview(p, r.Review)
 }
 
 type ordersPortOutCmd struct {

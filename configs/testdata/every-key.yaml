@@ -48,6 +48,8 @@ carriers:
                 fields: { status: data.port_state, numbers: data.numbers.e164 }, webhook: { key: "file:/webhook.secret", username: kazoo, url: "https://edge.example.net/hook" } },
               { name: sandbox, type: telnyx, url: "https://porting.example.net/v2", account: "9900000", token: "file:/webhook.secret", provider: telnyx,
                 zone: America/Chicago, states: { on-hold: exception } },
+              { name: bandwidth, account: "9900000", client_id: CLI-1, client_secret: "file:/webhook.secret", token_url: "https://auth.example.net/token",
+                auto_import: true, connections: [ "317771" ] },
               { name: telnyx, portal: "https://portal.example.net/#/orders/{id}", username: api, password: "file:/webhook.secret" } ]
 customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt } }
 limits: { shared: true, blocked_callers: [ "+12025550199", "+675*" ] }

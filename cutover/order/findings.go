@@ -90,6 +90,8 @@ var catalogue = []Known{
 	{"flip_before_leaving", Warning, "calls that nobody else can answer yet would be turned away"},
 	{"flip_soon_after_leaving", Warning, "some carriers still bring calls for a number that has left"},
 	{"outside_carrier_hours", Warning, "the gaining carrier activates numbers at other hours"},
+	{"connection_missing", Warning, "the gaining carrier has no SIP connection for the numbers"},
+	{"connection_unexpected", Warning, "the gaining carrier will deliver calls to a SIP connection that is not configured"},
 	{"emergency_open", Warning, "where help is sent is not settled"},
 	{"checklist_open", Warning, "things beside the calls are open"},
 

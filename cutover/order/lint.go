@@ -32,6 +32,8 @@ type Facts struct {
 	Legacy   routing.RouteID // defaults
 	SpeakOps routing.RouteID
 
+	Binding *Binding // as the gaining carrier reports it; nil if it does not
+
 	Edges []EdgeFacts
 	Store StoreFacts
 }
@@ -70,6 +72,7 @@ func Lint(o *Order, p *Plan, f *Facts) Report {
 	l.times()
 	l.commitment()
 	l.carrierWindow()
+	l.binding()
 	l.billing()
 	l.numbers()
 	l.siblings()

@@ -199,6 +199,9 @@ func (s *story) line(line string) ([]string, error) {
 	switch {
 	case line == "" || line[0] == '#':
 		return nil, nil
+	case word == "binding":
+		s.f.Binding = new(Binding)
+		return nil, json.Unmarshal([]byte(rest), s.f.Binding)
 	case facts[word] != nil:
 		return nil, facts[word](strings.Fields(line))
 	case word == "now":

@@ -54,6 +54,7 @@ const (
 
 // Review is the data of a request and how it compares with the customer's record.
 type Review struct {
+	Customer      string     `json:"customer,omitempty"` // empty unless all numbers belong to one customer
 	Sent          Subscriber `json:"sent"`
 	Name          Match      `json:"name"`
 	ZIP           Match      `json:"zip"`
@@ -81,7 +82,7 @@ func (a *Account) Review(sent Subscriber, pin string) Review {
 // so it cannot be compared with a new one.
 func (a *Account) Update(old *Review, pinChanged bool) Review {
 	r := a.Review(old.Sent, "")
-	if r.PIN = old.PIN; pinChanged && old.PIN != NotSent {
+	if r.Customer, r.PIN = old.Customer, old.PIN; pinChanged && old.PIN != NotSent {
 		r.PIN = NotChecked
 	}
 	return r

@@ -22,7 +22,7 @@ func TestReview(t *testing.T) {
 		{Account{}, Subscriber{Name: "Acme", ZIP: "02154", AccountNumber: "777"}, "0123", NotOnFile},
 	} {
 		got := c.onFile.Review(c.sent, c.pin)
-		if got != (Review{c.sent, c.want, c.want, c.want, c.want}) {
+		if got != (Review{"", c.sent, c.want, c.want, c.want, c.want}) {
 			t.Errorf("%+v, want %s", got, c.want)
 		}
 		if kept, changed := onFile.Update(&got, false), onFile.Update(&got, true); kept.PIN != got.PIN || (changed.PIN == NotChecked) != (c.pin != "") {

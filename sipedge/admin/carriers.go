@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 	"time"
+
+	"github.com/speakops/sipedge/cutover/order"
 )
 
 // CarrierDesk takes over port orders from carriers. Errors: *Problem.
@@ -21,19 +23,21 @@ type OrderImport struct {
 	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"Left out, the number records say it, or the carrier."`
 	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Make records of numbers that have none: with the legacy side, as long as they are not ported."`
 	TakeNumbers    bool   `json:"take_numbers,omitempty" doc:"Give an order that is there already the list of numbers that the carrier has by now. Approvals of the old list count no more."`
+	Bulk           bool   `json:"bulk,omitempty" doc:"The order comes from a carrier's list: refuse it if one of its numbers is in another open order, and accept an unknown losing provider."`
 	DryRun         bool   `json:"dry_run,omitempty" doc:"Show it, and keep nothing."`
 }
 
 // CarrierOrder is an order as its carrier has it.
 type CarrierOrder struct {
-	Carrier    string     `json:"carrier" example:"telnyx"`
-	ID         string     `json:"id" doc:"The carrier's number of the order."`
-	SupportKey string     `json:"support_key,omitempty" doc:"What the carrier's port desk asks for."`
-	Parent     string     `json:"parent,omitempty" doc:"The order or group that this one was split from."`
-	Others     []string   `json:"others,omitempty" doc:"Orders that the carrier made of the same submission, and that were not taken over."`
-	Status     string     `json:"status,omitempty" doc:"In the carrier's own words." example:"foc-date-confirmed"`
-	Fetched    *time.Time `json:"fetched,omitempty" doc:"When the carrier last said so."`
-	Problem    string     `json:"problem,omitempty" doc:"Why the order here does not stand as the carrier says."`
+	Carrier    string         `json:"carrier" example:"telnyx"`
+	ID         string         `json:"id" doc:"The carrier's number of the order."`
+	SupportKey string         `json:"support_key,omitempty" doc:"What the carrier's port desk asks for."`
+	Parent     string         `json:"parent,omitempty" doc:"The order or group that this one was split from."`
+	Others     []string       `json:"others,omitempty" doc:"Orders that the carrier made of the same submission, and that were not taken over."`
+	Status     string         `json:"status,omitempty" doc:"In the carrier's own words." example:"foc-date-confirmed"`
+	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the carrier last said so."`
+	Problem    string         `json:"problem,omitempty" doc:"Why the order here does not stand as the carrier says."`
+	Binding    *order.Binding `json:"binding,omitempty" doc:"The SIP connections to which the carrier will deliver calls. Omitted if it does not say."`
 }
 
 // CarriersBy takes over port orders from carriers.

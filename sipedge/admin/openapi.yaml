@@ -128,6 +128,25 @@ components:
         - action
         - digest
       type: object
+    Binding:
+      additionalProperties: false
+      properties:
+        connections:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        expected:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        unbound:
+          format: int64
+          type: integer
+      type: object
     Build:
       additionalProperties: false
       properties:
@@ -327,6 +346,61 @@ components:
         - routing_authority
         - calls
       type: object
+    CarrierCheck:
+      additionalProperties: false
+      properties:
+        carrier:
+          examples:
+            - telnyx
+          type: string
+        check:
+          examples:
+            - credentials
+          type: string
+        fields:
+          description: The field names in the response for an order, without values.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        private:
+          description: May have order IDs, URLs and the carrier's own text. Omit it from bug reports.
+          type: string
+        result:
+          enum:
+            - ok
+            - warning
+            - failed
+            - skipped
+          type: string
+        summary:
+          description: Has no customer data, credentials or order IDs.
+          type: string
+        type:
+          description: The API of the account.
+          examples:
+            - telnyx
+          type: string
+      required:
+        - carrier
+        - type
+        - check
+        - result
+        - summary
+      type: object
+    CarrierChecks:
+      additionalProperties: false
+      properties:
+        checks:
+          items:
+            $ref: "#/components/schemas/CarrierCheck"
+          type:
+            - array
+            - "null"
+      required:
+        - checks
+      type: object
     CarrierLink:
       additionalProperties: false
       properties:
@@ -347,6 +421,9 @@ components:
     CarrierOrder:
       additionalProperties: false
       properties:
+        binding:
+          $ref: "#/components/schemas/Binding"
+          description: The SIP connections to which the carrier will deliver calls. Omitted if it does not say.
         carrier:
           examples:
             - telnyx
@@ -382,6 +459,16 @@ components:
       required:
         - carrier
         - id
+      type: object
+    CarrierSelection:
+      additionalProperties: false
+      properties:
+        carrier:
+          description: "A name in carriers.accounts. Default: all accounts."
+          examples:
+            - telnyx
+          maxLength: 128
+          type: string
       type: object
     CarrierTests:
       additionalProperties: false
@@ -512,6 +599,49 @@ components:
         name:
           examples:
             - Ann Lee
+          type: string
+      type: object
+    CustomerAccount:
+      additionalProperties: false
+      properties:
+        account_number:
+          examples:
+            - "777"
+          type: string
+        customer_assignment:
+          examples:
+            - cust-1
+          type: string
+        has_pin:
+          description: The PIN itself is never returned.
+          type: boolean
+        name:
+          examples:
+            - Acme Inc
+          type: string
+        zip:
+          examples:
+            - "62025"
+          type: string
+      required:
+        - customer_assignment
+        - has_pin
+      type: object
+    CustomerAccountChange:
+      additionalProperties: false
+      properties:
+        account_number:
+          maxLength: 25
+          type: string
+        name:
+          maxLength: 93
+          type: string
+        pin:
+          description: Up to 64 bytes. Only a salted hash is stored.
+          type: string
+          writeOnly: true
+        zip:
+          maxLength: 15
           type: string
       type: object
     Cutover:
@@ -2242,6 +2372,46 @@ components:
       required:
         - offenders
       type: object
+    OpenCarrierOrder:
+      additionalProperties: false
+      properties:
+        draft:
+          description: The order has not been submitted and may be incomplete.
+          type: boolean
+        from:
+          description: CARRIER:ORDER, as an import takes it.
+          examples:
+            - telnyx:f1486bae-f067-460c-ad43-73a92848f902
+          type: string
+        order:
+          description: The order that it was imported as.
+          type: string
+        status:
+          description: The carrier's own status.
+          type: string
+      required:
+        - from
+        - status
+      type: object
+    OpenCarrierOrders:
+      additionalProperties: false
+      properties:
+        errors:
+          description: One for each carrier whose orders could not be listed.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        orders:
+          items:
+            $ref: "#/components/schemas/OpenCarrierOrder"
+          type:
+            - array
+            - "null"
+      required:
+        - orders
+      type: object
     Order:
       additionalProperties: false
       properties:
@@ -2370,6 +2540,9 @@ components:
       properties:
         add_numbers:
           description: "Make records of numbers that have none: with the legacy side, as long as they are not ported."
+          type: boolean
+        bulk:
+          description: "The order comes from a carrier's list: refuse it if one of its numbers is in another open order, and accept an unknown losing provider."
           type: boolean
         customer_assignment:
           description: Left out, the number records say it, or the reference that the order has at the carrier.
@@ -2559,6 +2732,9 @@ components:
         request:
           description: Its name of the request.
           type: string
+        review:
+          $ref: "#/components/schemas/PortOutReview"
+          description: Only for requests that a carrier reported.
         says:
           description: "For people: where it stands, and what to do."
           type: string
@@ -2587,6 +2763,36 @@ components:
         - until
         - state
         - says
+      type: object
+    PortOutField:
+      additionalProperties: false
+      properties:
+        field:
+          enum:
+            - name
+            - zip
+            - account_number
+            - pin
+            - authorized_name
+            - address
+            - requested_foc
+            - pon
+            - lsr
+          type: string
+        result:
+          description: "For name, zip, account_number and pin. not_checked: the PIN on file changed after the request arrived."
+          enum:
+            - match
+            - mismatch
+            - not_sent
+            - not_on_file
+            - not_checked
+          type: string
+        sent:
+          description: Always omitted for the PIN.
+          type: string
+      required:
+        - field
       type: object
     PortOutRequest:
       additionalProperties: false
@@ -2629,6 +2835,21 @@ components:
           type: string
       required:
         - carrier
+      type: object
+    PortOutReview:
+      additionalProperties: false
+      properties:
+        customer_assignment:
+          description: Omitted if the numbers do not all belong to one customer; nothing is compared then.
+          type: string
+        fields:
+          items:
+            $ref: "#/components/schemas/PortOutField"
+          type:
+            - array
+            - "null"
+      required:
+        - fields
       type: object
     Portability:
       additionalProperties: false
@@ -4465,6 +4686,128 @@ paths:
       summary: A call's messages as a pcapng file, as Wireshark reads it
       tags:
         - calls
+  /v1/carriers/check:
+    post:
+      operationId: check-carriers
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CarrierSelection"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CarrierChecks"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+      security:
+        - token:
+            - operator
+      summary: Verify credentials, order parsing and webhook setup of carrier accounts, without changing anything
+      tags:
+        - orders
+  /v1/carriers/orders:
+    post:
+      operationId: list-carrier-orders
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CarrierSelection"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OpenCarrierOrders"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: List the open port orders at carriers
+      tags:
+        - orders
   /v1/chain:
     get:
       operationId: get-chain
@@ -4582,6 +4925,147 @@ paths:
       summary: Begin a chain on a store that never had one
       tags:
         - fleet
+  /v1/customers/{customer}/account:
+    get:
+      operationId: get-customer-account
+      parameters:
+        - description: The customer_assignment of the customer's numbers.
+          in: path
+          name: customer
+          required: true
+          schema:
+            description: The customer_assignment of the customer's numbers.
+            maxLength: 256
+            minLength: 1
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerAccount"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Show the record that a customer's port-out requests are compared with
+      tags:
+        - orders
+    patch:
+      operationId: set-customer-account
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - description: The customer_assignment of the customer's numbers.
+          in: path
+          name: customer
+          required: true
+          schema:
+            description: The customer_assignment of the customer's numbers.
+            maxLength: 256
+            minLength: 1
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CustomerAccountChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CustomerAccount"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Set a customer's name, ZIP code, account number or port-out PIN
+      tags:
+        - orders
   /v1/cutovers:
     get:
       operationId: list-cutovers

@@ -31,6 +31,8 @@ type PortOut struct {
 	Failed     string     `json:"failed,omitempty" doc:"Why the carrier did not take the last answer."`
 	Says       string     `json:"says" doc:"For people: where it stands, and what to do."`
 	Reasons    []string   `json:"reasons,omitempty" doc:"With which the carrier accepts a refusal; only while there is none, and where one order is asked for."`
+
+	Review *PortOutReview `json:"review,omitempty" doc:"Only for requests that a carrier reported."`
 }
 
 // PortOutRequest is a request as a person writes it down.

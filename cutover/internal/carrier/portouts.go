@@ -22,6 +22,7 @@ type PortOut struct {
 	Received time.Time
 	Calls    bool // the carrier calls for the answer
 
+	Listed     time.Time          // when the list was requested; zero for a webhook
 	Status     string             // the carrier's own, if At is portout.Unknown
 	Subscriber portout.Subscriber // as the gaining carrier submitted it
 	PIN        string             `json:"-"` // never stored, shown or logged

@@ -42,6 +42,10 @@ type AccountConfig struct {
 	Path                       string
 	Fields                     map[string]string
 	HookKey, HookUser, HookURL string
+
+	ClientID, ClientSecret, TokenURL string
+	AutoImport                       bool
+	Connections                      []string
 }
 
 // Account is a client for one configured carrier.
@@ -50,6 +54,9 @@ type Account struct {
 	Seal     carrier.Seal // authenticates its webhooks
 	provider routing.ProviderID
 	portal   string
+
+	autoImport  bool
+	connections []string
 }
 
 func openAccount(c AccountConfig) (*Account, error) {
@@ -58,7 +65,8 @@ func openAccount(c AccountConfig) (*Account, error) {
 		return nil, fmt.Errorf("the API of %q is not supported; supported are %s", kind, strings.Join(carrier.Kinds(), ", "))
 	}
 	api, zone := carrier.Place(kind)
-	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, api), User: c.User, Password: c.Password, Token: c.Token}
+	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, api), User: c.User, Password: c.Password, Token: c.Token,
+		ClientID: c.ClientID, ClientSecret: c.ClientSecret, TokenURL: c.TokenURL}
 	var err error
 	if a.Zone, err = time.LoadLocation(cmp.Or(c.Zone, zone)); err != nil {
 		return nil, err
@@ -76,7 +84,7 @@ func openAccount(c AccountConfig) (*Account, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Account{client, carrier.Seal{Kind: kind, Key: c.HookKey, User: c.HookUser, URL: c.HookURL}, routing.ProviderID(cmp.Or(c.Provider, c.Name)), c.Portal}, nil
+	return &Account{client, carrier.Seal{Kind: kind, Key: c.HookKey, User: c.HookUser, URL: c.HookURL}, routing.ProviderID(cmp.Or(c.Provider, c.Name)), c.Portal, c.AutoImport, c.Connections}, nil
 }
 
 // portalPage returns the URL of an order in the carrier's portal, or "" if none is configured.

@@ -40,12 +40,15 @@ func (s *Service) Apply(ctx context.Context, id string, port *carrier.Port, requ
 	if err != nil {
 		return err
 	}
-	plan, err := s.syncPlan(ctx, id, old)
+	plan, err := s.syncPlan(ctx, id, old, port)
 	if err == nil {
 		err = s.reportActive(ctx, id, port)
 	}
 	if err == nil {
 		err = s.alertOnNumbers(ctx, id, old, problem)
+	}
+	if err == nil {
+		err = s.alertOnUnknown(ctx, id, old, port, problem)
 	}
 	if err == nil {
 		err = s.syncSplit(ctx, doc, port)
@@ -55,13 +58,20 @@ func (s *Service) Apply(ctx context.Context, id string, port *carrier.Port, requ
 	}
 	return s.editLink(ctx, id, func(l *Link) {
 		l.Plan = max(l.Plan, plan)
-		if account := s.cfg.Accounts.all()[l.Carrier]; account != nil {
+		account := s.cfg.Accounts.all()[l.Carrier]
+		if account != nil {
 			l.Page = account.portalPage(l.ID)
 		}
 		if port.Updated.Before(l.Updated) {
 			return // another edge has stored a newer answer
 		}
-		l.Key, l.Parent, l.Status, l.State, l.Created, l.Updated = port.Key, port.Parent, port.Status, port.State, port.Created, port.Updated
+		if account != nil {
+			l.Binding = account.binding(port)
+		}
+		if port.State != carrier.Unknown { // the next known state is compared with the last known one
+			l.State = port.State
+		}
+		l.Key, l.Parent, l.Status, l.Created, l.Updated = port.Key, port.Parent, port.Status, port.Created, port.Updated
 		l.Polled, l.Fetched, l.Problem, l.Porting = requested, s.now(), problemText(problem), false
 	})
 }
@@ -86,7 +96,7 @@ func (s *Service) applyEvents(ctx context.Context, id string, previous carrier.S
 			if differs := compareNumbers(&o.Value.Order, port); problem == nil && differs != nil {
 				problem = differs
 			}
-			return problem, nil
+			return withUnknown(problem, port), nil
 		}
 		for _, ev := range events {
 			var refused *order.Refused
@@ -102,7 +112,7 @@ func (s *Service) applyEvents(ctx context.Context, id string, previous carrier.S
 
 // syncPlan creates the plan of an order that has an FOC date, and moves it with the date until an
 // operator edits it. It returns the new value of link.Plan.
-func (s *Service) syncPlan(ctx context.Context, id string, link *Link) (uint64, error) {
+func (s *Service) syncPlan(ctx context.Context, id string, link *Link, port *carrier.Port) (uint64, error) {
 	doc, err := s.cfg.Orders.Orders().Get(ctx, id)
 	o := &doc.Value.Order
 	if err != nil || o.Live != nil || o.PortingState.ComesToUs() {
@@ -112,6 +122,7 @@ func (s *Service) syncPlan(ctx context.Context, id string, link *Link) (uint64, 
 	if !ok {
 		return link.Plan, nil
 	}
+	port.Widen(&next, time.LoadLocation)
 	plan, err := s.cfg.Orders.Plans().Get(ctx, string(next.ID))
 	if old := plan.Value.Plan; err == nil && plan.Exists() {
 		if old.Revision != link.Plan || old.FOC == next.FOC || old.Order != o.ID {

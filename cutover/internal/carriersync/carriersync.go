@@ -113,6 +113,8 @@ type Link struct {
 	Polling  time.Time `json:"asking,omitzero"`  // when the last poll began
 	Notified time.Time `json:"rung,omitzero"`    // when the last webhook arrived
 
+	Binding *order.Binding `json:"binding,omitempty"` // where the carrier will deliver the calls
+
 	Problem string `json:"problem,omitempty"`
 	By      string `json:"by"` // who imported it
 	// Plan is the revision of the plan that was generated from the FOC date. A plan that an operator

@@ -24,6 +24,7 @@ type ImportRequest struct {
 	LosingProvider string // default: from the number records or the carrier
 	AddNumbers     bool   // create missing number records
 	TakeNumbers    bool   // replace the numbers of an existing order with the carrier's
+	Bulk           bool   // the order comes from a list: refuse duplicates, and accept an unknown losing provider
 }
 
 // Import is a fetched order that has not been stored yet.
@@ -62,7 +63,9 @@ func (s *Service) Fetch(ctx context.Context, who string, in ImportRequest) (_ *I
 	switch im.order, err = s.cfg.Orders.Orders().Get(ctx, id); {
 	case err != nil:
 	case !im.order.Exists():
-		err = s.newOrder(im)
+		if err = s.newOrder(im); err == nil && in.Bulk {
+			err = s.checkOverlap(ctx, im)
+		}
 	case in.TakeNumbers:
 		err = s.takeNumbers(im)
 	case !im.link.Exists() && !slices.Equal(im.order.Value.Order.Numbers, im.port.List()):
@@ -103,6 +106,9 @@ func (s *Service) newOrder(im *Import) error {
 	o := im.port.Order(carrier.Known{ID: order.ID(im.order.ID), Gaining: im.account.provider,
 		Losing:   cmp.Or(routing.ProviderID(im.request.LosingProvider), losing, routing.ProviderID(im.port.Losing)),
 		Customer: cmp.Or(routing.CustomerID(im.request.Customer), customer, routing.CustomerID(im.port.Customer))})
+	if im.request.Bulk {
+		o.LosingProvider = cmp.Or(o.LosingProvider, "unknown") // Sinch and Twilio do not name it
+	}
 	o.PortingState = orders.CommonState(s.cfg.Table, o.Numbers)
 	im.order.Value = orders.OrderData{Order: o}
 	const missing = "neither the number records nor %s provide the %s of this order; give %s"
@@ -130,10 +136,13 @@ func (s *Service) Preview(im *Import) Preview {
 	for _, ev := range events {
 		p.Order, _, _ = p.Order.Step(ev, s.now()) // Events has tried it
 	}
-	if p.Link.Key, p.Link.Parent, p.Link.Status = im.port.Key, im.port.Parent, im.port.Status; refused != nil {
-		p.Link.Problem = refused.Error()
+	p.Link.Key, p.Link.Parent, p.Link.Status = im.port.Key, im.port.Parent, im.port.Status
+	p.Link.Binding = im.account.binding(im.port)
+	if problem := withUnknown(refused, im.port); problem != nil {
+		p.Link.Problem = problem.Error()
 	}
 	if plan, ok := carrier.Plan(&p.Order, p.Link.By, s.now(), time.LoadLocation); ok {
+		im.port.Widen(&plan, time.LoadLocation)
 		p.Plan = &plan
 	}
 	return p

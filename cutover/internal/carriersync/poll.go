@@ -140,6 +140,7 @@ func (p *Poller) listPortOuts(ctx context.Context, name string, account *Account
 		return err
 	}
 	for i := range all {
+		all[i].Listed = began
 		err = errors.Join(err, s.cfg.PortOuts.Observe(ctx, name, account.Seal.Kind, &all[i]))
 	}
 	return err

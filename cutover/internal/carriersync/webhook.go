@@ -21,7 +21,7 @@ const (
 	fetchAttempts  = 5 // a poll that is in flight may predate the webhook
 )
 
-// notice records a carrier's last webhook about port-outs. Only its revision matters.
+// notice records a carrier's last webhook about port-outs or an unknown order. Only its revision matters.
 type notice struct {
 	At time.Time `json:"at"`
 }
@@ -43,7 +43,14 @@ func (s *Service) Webhooks() http.Handler {
 			return
 		}
 		err = account.Seal.Check(&carrier.Call{Header: r.Header.Get, Query: r.URL.RawQuery, Body: body}, s.now())
-		if s.log.Failure("webhook rejected", err, "carrier", name); err != nil {
+		challenge := account.Seal.Challenge()
+		if err == nil || challenge == "" || r.Header.Get("Authorization") != "" { // otherwise the first step of Basic authentication
+			s.log.Failure("webhook rejected", err, "carrier", name)
+		}
+		if err != nil {
+			if challenge != "" {
+				w.Header().Set("WWW-Authenticate", challenge)
+			}
 			http.Error(w, "not signed by this carrier, or too old", http.StatusUnauthorized)
 			return
 		}
@@ -71,17 +78,18 @@ func (s *Service) Webhooks() http.Handler {
 // whose ID appears in the body, as due.
 func (s *Service) Notify(ctx context.Context, name string, account *Account, body []byte) error {
 	if account.NamesPortOut(body) {
-		_, err := s.notices.Put(ctx, docstore.Doc[notice]{ID: name, Revision: ledger.Any, Value: notice{s.now()}}, ledger.Note{})
-		return err
+		return s.putNotice(ctx, name)
 	}
 	if done := account.PortOutDone(body); done != nil {
 		return s.cfg.PortOuts.Completed(ctx, name, account.Seal.Kind, done)
 	}
 	_, links, err := s.openLinks(ctx)
+	known := false
 	for _, link := range links {
 		if link.Value.Carrier != name || !bytes.Contains(body, []byte(link.Value.ID)) {
 			continue
 		}
+		known = true
 		// The last poll may be dated by a clock that is ahead, but the webhook came after it.
 		err := s.editLink(ctx, link.ID, func(l *Link) { l.Notified = later(s.now(), later(l.Polling, l.Polled).Add(time.Microsecond)) })
 		if err != nil {
@@ -92,6 +100,14 @@ func (s *Service) Notify(ctx context.Context, name string, account *Account, bod
 		default:
 		}
 	}
+	if err == nil && !known && account.autoImport {
+		return s.putNotice(ctx, name)
+	}
+	return err
+}
+
+func (s *Service) putNotice(ctx context.Context, name string) error {
+	_, err := s.notices.Put(ctx, docstore.Doc[notice]{ID: name, Revision: ledger.Any, Value: notice{s.now()}}, ledger.Note{})
 	return err
 }
 

@@ -40,6 +40,8 @@ type Linter struct {
 	Fleet     Fleet
 	World     func() routing.World
 	InCutover func(routing.PublicNumber) (cutover.ID, bool)
+	// Binding returns where an order's carrier will deliver its calls. It may be nil.
+	Binding func(context.Context, order.ID) (*order.Binding, error)
 
 	MaxClockError, MaxTableAge time.Duration
 }
@@ -47,6 +49,9 @@ type Linter struct {
 // Lint returns the findings for a plan of o.
 func (l *Linter) Lint(ctx context.Context, o *order.Order, p *order.Plan) (order.Report, error) {
 	facts, err := l.facts(ctx, o)
+	if err == nil && l.Binding != nil {
+		facts.Binding, err = l.Binding(ctx, o.ID)
+	}
 	if err != nil {
 		return order.Report{}, err
 	}

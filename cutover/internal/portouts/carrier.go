@@ -46,7 +46,7 @@ func (s *Service) Observe(ctx context.Context, name, kind string, reported *carr
 		return err
 	}
 	if !doc.Exists() {
-		return s.create(ctx, name, kind, reported)
+		return s.adopt(ctx, name, kind, reported)
 	}
 	doc.Value.ID, doc.Value.Key, doc.Value.Calls = reported.ID, cmp.Or(doc.Value.Key, reported.Key), reported.Calls
 	if doc, err = s.requests.Put(ctx, doc, ledger.Note{}); err != nil {
@@ -58,7 +58,8 @@ func (s *Service) Observe(ctx context.Context, name, kind string, reported *carr
 // couldBe reports whether a request without an ID can be the reported one, judging by states and
 // dates. An earlier or later request for the same numbers needs its own answer.
 func couldBe(r *portout.Request, reported *carrier.PortOut) bool {
-	if r.ID != "" || !r.Gone.IsZero() || delivered(r) || reported.At != portout.Wanted {
+	released := reported.At == portout.Going && r.Answer != nil && r.Answer.Release
+	if r.ID != "" || !r.Gone.IsZero() || !released && (delivered(r) || reported.At != portout.Wanted) {
 		return false
 	}
 	return reported.Received.IsZero() || !reported.Received.Before(r.Received.Add(-maxEntryDelay)) && !reported.Received.After(r.Until.UTC)
@@ -79,10 +80,23 @@ func (s *Service) findByNumbers(ctx context.Context, known []Request, reported *
 	return docstore.Absent[portout.Request](""), nil
 }
 
-func (s *Service) create(ctx context.Context, name, kind string, reported *carrier.PortOut) error {
-	if reported.At != portout.Wanted {
+// adopt creates the order of a request that is seen for the first time, unless it has ended. It may
+// have been authorized in the carrier's portal, or by its deadline.
+func (s *Service) adopt(ctx context.Context, name, kind string, reported *carrier.PortOut) error {
+	if reported.At == portout.Kept || reported.At == portout.Gone {
 		return nil
 	}
+	if err := s.create(ctx, name, kind, reported); err != nil || reported.At == portout.Wanted {
+		return err
+	}
+	doc, err := s.requests.Get(ctx, carrier.OrderName(name, reported.ID))
+	if err != nil || !doc.Exists() {
+		return err
+	}
+	return s.update(ctx, doc, reported)
+}
+
+func (s *Service) create(ctx context.Context, name, kind string, reported *carrier.PortOut) error {
 	received := reported.Received
 	if received.IsZero() {
 		received = s.now().Truncate(time.Second)
@@ -95,6 +109,9 @@ func (s *Service) create(ctx context.Context, name, kind string, reported *carri
 		in.Until = until.UTC.Format(time.RFC3339)
 	}
 	id := carrier.OrderName(name, reported.ID)
+	if review, err := s.review(ctx, reported); err == nil { // otherwise refreshReview adds it
+		in.review = review
+	}
 	err := s.Enter(ctx, name, id, in)
 	var mistakes order.Mistakes
 	var badTime *order.WallError
@@ -114,6 +131,21 @@ func (s *Service) create(ctx context.Context, name, kind string, reported *carri
 // update stores the reported state of a request, and raises an alert if numbers leave without a
 // release.
 func (s *Service) update(ctx context.Context, doc Request, reported *carrier.PortOut) (err error) {
+	if r, reopened := doc.Value.Reopen(reported.At, reported.Listed); reopened {
+		doc.Value = r
+		if doc, err = s.alert(ctx, r.Carrier, doc, "port_out_not_taken", doc.Revision.String()); err != nil {
+			return docstore.IgnoreConflict(err)
+		}
+		return s.advanceOrder(ctx, r.Carrier, doc)
+	}
+	if doc, err = s.refreshReview(ctx, doc, reported); err != nil {
+		return docstore.IgnoreConflict(err)
+	}
+	if reported.At == portout.Unknown {
+		note := docstore.Alert("carrier_status_unknown", fmt.Sprintf("%s reports the unknown status %.60q for port-out %s; check it in the carrier's portal", doc.Value.Carrier, reported.Status, doc.ID))
+		note.Order = doc.ID
+		return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("order/%s/unknown/%.16x", doc.ID, reported.Status), note)
+	}
 	r, changed, unexpected := doc.Value.Heard(reported.At, s.now())
 	switch doc.Value = r; {
 	case !changed:
@@ -140,13 +172,16 @@ func (s *Service) Completed(ctx context.Context, name, kind string, reported *ca
 	if i := slices.IndexFunc(known, func(doc Request) bool { return doc.Value.Carrier == name && doc.Value.ID == reported.ID }); i >= 0 {
 		return s.update(ctx, known[i], reported)
 	}
+	if len(reported.Numbers) == 0 {
+		note := docstore.Alert("port_out_lost", fmt.Sprintf("%s reports port-out %s as complete without listing its numbers; check it in the carrier's portal", name, reported.ID))
+		note.Order = carrier.OrderName(name, reported.ID)
+		return s.journal.AlertOnce(ctx, "order", "port_out/"+note.Order, note)
+	}
 	doc, err := s.findByNumbers(ctx, known, reported, func(r *portout.Request) bool {
 		return r.Carrier == name && r.Gone.IsZero() && s.now().Sub(r.Received) <= maxAge
 	})
 	if err == nil && !doc.Exists() && len(s.served(reported.Numbers)) > 0 {
-		wanted := *reported
-		wanted.At = portout.Wanted
-		if err = s.create(ctx, name, kind, &wanted); err == nil {
+		if err = s.create(ctx, name, kind, reported); err == nil {
 			doc, err = s.requests.Get(ctx, carrier.OrderName(name, reported.ID))
 		}
 	}
@@ -177,6 +212,7 @@ func (s *Service) AnswerQuestion(ctx context.Context, name, kind string, q *carr
 		if err != nil || doc.Value.Answer == nil {
 			continue
 		}
+		q.OnFile, _ = s.Account(ctx, s.customerOf(q.Numbers)) // the reply is valid without it
 		if err = reply(q.Reply(doc.Value.Answer, s.served(q.Numbers))); err == nil {
 			saving, cancel := context.WithTimeout(context.WithoutCancel(ctx), deliverTimeout)
 			err = s.markDelivered(saving, name, doc)
@@ -201,6 +237,10 @@ func (s *Service) enterQuestion(ctx context.Context, name, kind string, q *carri
 		return "", err
 	}
 	if id, err := find(); err != nil || id != "" {
+		if doc, err := s.requests.Get(ctx, id); id != "" && err == nil && doc.Exists() {
+			_, err = s.refreshReview(ctx, doc, &q.PortOut) // the record may have a PIN by now
+			s.log.Failure("cannot store port-out review", docstore.IgnoreConflict(err), "order", id)
+		}
 		return id, err
 	}
 	reported := q.PortOut

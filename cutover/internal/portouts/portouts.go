@@ -1,7 +1,7 @@
 // Package portouts tracks other carriers' requests for our numbers, reminds operators to answer
 // them, and delivers the answers. The rules are in package portout.
 //
-// It writes port-out requests. Each has a port order with the same ID, which it creates and advances
+// It writes customers' records and port-out requests. Each request has a port order with the same ID, which it creates and advances
 // through package orders. The request is a separate document because earlier releases reject an
 // order with unknown keys.
 package portouts
@@ -54,6 +54,7 @@ type Config struct {
 type Service struct {
 	cfg      Config
 	requests *docstore.Collection[portout.Request]
+	accounts *docstore.Collection[portout.Account]
 	journal  docstore.Journal
 	log      *docstore.Log
 	now      func() time.Time
@@ -63,7 +64,8 @@ type Service struct {
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
 	finished := func(r *portout.Request) bool { return !r.Owed && !undelivered(r) && r.NextReminder().IsZero() }
-	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished), journal: store.Journal(), log: store.Log(), now: store.Now}
+	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished), accounts: docstore.Claim[portout.Account](store, accountKind, nil),
+		journal: store.Journal(), log: store.Log(), now: store.Now}
 }
 
 func undelivered(r *portout.Request) bool { return r.Answer != nil && r.Answer.Told.IsZero() }
@@ -83,6 +85,7 @@ type Entry struct {
 	Received                *time.Time // default: now
 	Until                   string     // the deadline for an answer; default: the carrier's
 	CallsBack               bool       // the carrier fetches the answer through its webhook
+	review                  *portout.Review
 }
 
 // Enter stores a request under the given order, and creates that order if necessary.
@@ -116,6 +119,7 @@ func (s *Service) Enter(ctx context.Context, who, id string, in Entry) (err erro
 	if err := s.ensureOrder(ctx, who, id, &in); err != nil {
 		return err
 	}
+	r.Review = cmp.Or(r.Review, in.review)
 	doc.Value = r
 	doc, err = s.requests.Put(ctx, doc, ledger.Note{Kind: "port_out_asked", Who: who, Order: id,
 		Detail: docstore.Detail(docstore.Fields{"carrier": r.Carrier, "request": r.ID, "until": r.Until.UTC, "gaining_provider": in.GainingProvider})})
@@ -128,6 +132,7 @@ func (s *Service) Enter(ctx context.Context, who, id string, in Entry) (err erro
 // merge combines a request with its earlier entry. The answer is kept: a refusal that has not been
 // delivered yet must not get lost.
 func merge(old *portout.Request, r portout.Request, dated bool) portout.Request {
+	r.Review = old.Review
 	r.Proposed, r.Answer, r.Failed, r.Calls = old.Proposed, old.Answer, old.Failed, old.Calls || r.Calls
 	if !dated && r.Carrier == old.Carrier {
 		r.Received, r.Until = old.Received, old.Until

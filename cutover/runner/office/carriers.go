@@ -24,12 +24,14 @@ func (f Office) CarrierHooks() http.Handler { return f.carriers.Webhooks() }
 func (f Office) ImportOrder(ctx context.Context, by admin.Person, in admin.OrderImport) (admin.Planned, error) {
 	planned := admin.Planned{DryRun: in.DryRun, Lint: admin.Lint{Findings: []admin.Finding{}}}
 	im, err := f.carriers.Fetch(ctx, by.Name, carriersync.ImportRequest{From: in.From, Order: in.Order, Customer: in.Customer, LosingProvider: in.LosingProvider,
-		AddNumbers: in.AddNumbers, TakeNumbers: in.TakeNumbers})
+		AddNumbers: in.AddNumbers, TakeNumbers: in.TakeNumbers, Bulk: in.Bulk})
 	if err != nil {
 		return planned, problem(err)
 	}
 	if in.DryRun {
-		preview := f.carriers.Preview(im)
+		preview, linter := f.carriers.Preview(im), *f.linter
+		linter.Binding = func(context.Context, order.ID) (*order.Binding, error) { return preview.Link.Binding, nil }
+		f.linter = &linter // f is a copy
 		planned.Order = new(orderView(&preview.Order))
 		if planned.Order.CarrierOrder = linkView(docstore.Doc[carriersync.Link]{Value: preview.Link}); preview.Plan != nil {
 			err = f.addCutover(ctx, &planned, orders.Order{Value: orders.OrderData{Order: preview.Order}}, orders.Plan{Value: orders.PlanData{Plan: *preview.Plan}}, func(x order.Finding) bool {
@@ -61,7 +63,7 @@ func linkView(doc docstore.Doc[carriersync.Link]) *admin.CarrierOrder {
 		return nil
 	}
 	l := &doc.Value
-	return &admin.CarrierOrder{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, Parent: l.Parent, Status: l.Status, Problem: l.Problem, Fetched: optional(l.Fetched)}
+	return &admin.CarrierOrder{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, Parent: l.Parent, Status: l.Status, Problem: l.Problem, Fetched: optional(l.Fetched), Binding: l.Binding}
 }
 
 // Activate implements admin.ActivationDesk.
@@ -125,7 +127,7 @@ func portOutView(doc portouts.Request, now time.Time) *admin.PortOut {
 	}
 	r := &doc.Value
 	view := &admin.PortOut{Carrier: r.Carrier, Request: r.ID, SupportKey: r.Key, Received: r.Received, Until: r.Until.UTC, State: string(r.StateAt(now)), Failed: r.Failed,
-		Says: portouts.Summary(doc.ID, r, now)}
+		Says: portouts.Summary(doc.ID, r, now), Review: reviewView(r.Review)}
 	if a := r.Answer; a != nil {
 		view.By, view.At, view.Reason = a.By.Name, new(a.At), string(a.Reason)
 	} else if p := r.Proposed; p != nil {

@@ -18,7 +18,7 @@ import (
 
 // Lasting are the kinds of documents that every edge copies to its disk and that a backup holds.
 // Orders come last, so that a restored order finds its plan.
-var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "orders"}
+var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "customer_accounts", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "orders"}
 
 // Office is the porting service of one edge. It is safe for concurrent use.
 type Office struct {
@@ -61,7 +61,7 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 
 	f.orders = orders.New(store, o.Clock, o.Table)
 	f.records = f.orders.Records(o.Writer, o.Runner)
-	f.linter = &orders.Linter{Orders: f.orders.Orders(), Table: o.Table, Chain: o.Chain, Fleet: o.Runner, World: o.World, InCutover: o.Runner.In,
+	f.linter = &orders.Linter{Orders: f.orders.Orders(), Table: o.Table, Chain: o.Chain, Fleet: o.Runner, World: o.World, InCutover: o.Runner.In, Binding: f.links.Binding,
 		MaxClockError: orDefault(o.MaxError, 250*time.Millisecond), MaxTableAge: orDefault(o.MaxTableAge, 10*time.Second)}
 	f.rehearser = orders.NewRehearser(store, orders.RehearserConfig{GetCutover: f.orders.GetCutover, Lint: f.linter.Lint, Chain: o.Chain, Clock: o.Clock,
 		Self: o.Runner.Self, World: o.World, TestCall: o.TestCall})
@@ -104,13 +104,13 @@ func (f *Office) Run(ctx context.Context) error {
 		f.sweeper.Worker(), f.settler.Worker(),
 		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(),
 		f.portOuts.Worker(),
-		f.carriers.NewPoller().Worker(), f.carriers.ActivationWorker())
+		f.carriers.NewPoller().Worker(), f.carriers.Importer(), f.carriers.ActivationWorker())
 }
 
 // Resources returns what the office adds to the admin API.
 func (f *Office) Resources() []admin.Resource {
 	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
-		admin.RehearsalsOf(f)}
+		admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f)}
 }
 
 // Adjust changes Options.SecondPerson and Options.SettleGrace.

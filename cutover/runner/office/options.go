@@ -80,6 +80,10 @@ type Carrier struct {
 
 	// Webhooks are accepted only with a key.
 	HookKey, HookUser, HookURL string
+
+	ClientID, ClientSecret, TokenURL string   // OAuth client credentials, instead of the others
+	AutoImport                       bool     // import new open orders automatically
+	Connections                      []string // the carrier's IDs of the SIP connections that lead to the edges (any)
 }
 
 // Messages configures the notifications of customers about their orders.

@@ -16,6 +16,7 @@ type wantedRow struct {
 	Until               int64 // Unix milliseconds: without an answer the numbers go then
 	At                  string
 	Says, Class         string
+	Review              *admin.PortOutReview
 }
 
 // wantedOf is false for an order that nobody else wants anything of, or where that is
@@ -28,7 +29,7 @@ func wantedOf(o *admin.Order, now time.Time) (wantedRow, bool) {
 	says, _, _ := strings.Cut(w.Says, ": cutoverctl ") // the page has buttons for these commands
 	r := wantedRow{ID: o.Order, Who: cmp.Or(o.CustomerAssignment, o.Order), Href: orderPath(o.Order), Until: w.Until.UnixMilli(),
 		What: brief.Counted(o.Count, "number") + " wanted by " + cmp.Or(o.GainingProvider, "another carrier"), At: brief.Dayed(w.Until, now, time.UTC) + " UTC",
-		Says: brief.Upper(says), Class: "warn"}
+		Says: brief.Upper(says), Class: "warn", Review: w.Review}
 	if w.State == "lapsed" || w.Failed != "" || w.Until.Sub(now) < 12*time.Hour {
 		r.Class = "bad"
 	}

@@ -20,7 +20,8 @@ func carriersOf(cfg *configs.Edge) []office.Carrier {
 		a := &cfg.Carriers.Accounts[i]
 		all = append(all, office.Carrier{Name: a.Name, Kind: a.Type, URL: a.URL, Account: a.Account, User: a.Username, Password: a.Password.Reveal(),
 			Token: a.Token.Reveal(), Provider: a.Provider, Portal: a.Portal, Zone: a.Zone, States: a.States,
-			Path: a.Path, Fields: a.Fields, HookKey: a.Webhook.Key.Reveal(), HookUser: a.Webhook.Username, HookURL: a.Webhook.URL})
+			Path: a.Path, Fields: a.Fields, HookKey: a.Webhook.Key.Reveal(), HookUser: a.Webhook.Username, HookURL: a.Webhook.URL,
+			ClientID: a.ClientID, ClientSecret: a.ClientSecret.Reveal(), TokenURL: a.TokenURL, AutoImport: a.AutoImport, Connections: a.Connections})
 	}
 	return all
 }

@@ -1,0 +1,67 @@
+package admin
+
+import (
+	"context"
+	"net/http"
+	"time"
+)
+
+// CarrierAccounts reads from the configured carrier accounts. An empty name selects all of them.
+// Errors: *Problem.
+type CarrierAccounts interface {
+	// CheckCarriers verifies accounts without changing anything.
+	CheckCarriers(ctx context.Context, name string) (CarrierChecks, error)
+	// OpenCarrierOrders lists the orders that are neither completed nor canceled at their carrier.
+	OpenCarrierOrders(ctx context.Context, name string) (OpenCarrierOrders, error)
+}
+
+// CarrierSelection selects carrier accounts.
+type CarrierSelection struct {
+	Carrier string `json:"carrier,omitempty" maxLength:"128" doc:"A name in carriers.accounts. Default: all accounts." example:"telnyx"`
+}
+
+// CarrierChecks is the result of verifying carrier accounts.
+type CarrierChecks struct {
+	Checks []CarrierCheck `json:"checks"`
+}
+
+// CarrierCheck is one check of one account.
+type CarrierCheck struct {
+	Carrier string   `json:"carrier" example:"telnyx"`
+	Type    string   `json:"type" doc:"The API of the account." example:"telnyx"`
+	Check   string   `json:"check" example:"credentials"`
+	Result  string   `json:"result" enum:"ok,warning,failed,skipped"`
+	Summary string   `json:"summary" doc:"Has no customer data, credentials or order IDs."`
+	Private string   `json:"private,omitempty" doc:"May have order IDs, URLs and the carrier's own text. Omit it from bug reports."`
+	Fields  []string `json:"fields,omitempty" doc:"The field names in the response for an order, without values."`
+}
+
+// OpenCarrierOrders are the open port orders at carriers.
+type OpenCarrierOrders struct {
+	Orders []OpenCarrierOrder `json:"orders"`
+	Errors []string           `json:"errors,omitempty" doc:"One for each carrier whose orders could not be listed."`
+}
+
+// OpenCarrierOrder is an open port order at a carrier.
+type OpenCarrierOrder struct {
+	From   string `json:"from" doc:"CARRIER:ORDER, as an import takes it." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
+	Status string `json:"status" doc:"The carrier's own status."`
+	Draft  bool   `json:"draft,omitempty" doc:"The order has not been submitted and may be incomplete."`
+	Order  string `json:"order,omitempty" doc:"The order that it was imported as."`
+}
+
+// CarrierAccountsOf serves checks and order lists of carrier accounts.
+func CarrierAccountsOf(c CarrierAccounts) Resource {
+	return func(a *API) {
+		handle(a, Op{ID: "check-carriers", Method: http.MethodPost, Path: "/v1/carriers/check", Tag: "orders", Errors: []int{404, 422}, Within: time.Minute, Reads: true, Role: Operator,
+			Summary: "Verify credentials, order parsing and webhook setup of carrier accounts, without changing anything"},
+			func(ctx context.Context, in *struct{ Body CarrierSelection }) (CarrierChecks, error) {
+				return c.CheckCarriers(ctx, in.Body.Carrier)
+			})
+		handle(a, Op{ID: "list-carrier-orders", Method: http.MethodPost, Path: "/v1/carriers/orders", Tag: "orders", Errors: []int{404, 422, 503}, Within: time.Minute, Reads: true, Role: Operator,
+			Summary: "List the open port orders at carriers"},
+			func(ctx context.Context, in *struct{ Body CarrierSelection }) (OpenCarrierOrders, error) {
+				return c.OpenCarrierOrders(ctx, in.Body.Carrier)
+			})
+	}
+}
