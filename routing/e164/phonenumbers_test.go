@@ -21,6 +21,11 @@ func TestLibphonenumberAgrees(t *testing.T) {
 				continue
 			}
 			want := phonenumbers.Format(example, phonenumbers.E164)
+			if n, _ := Parse(want); n != 0 {
+				if other, changed := n.WithoutTrunkPrefix(); changed {
+					t.Errorf("%s: the valid number %s became %s", p.Country, n, other)
+				}
+			}
 			for name, form := range forms(p, example) {
 				if slices.Contains(otherwise, p.Country+" "+name+" "+want) {
 					continue

@@ -1,7 +1,11 @@
 package e164
 
 import (
+	"bytes"
 	"errors"
+	"math/bits"
+	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 )
@@ -35,7 +39,9 @@ var (
 // characters that nobody sees, other dashes, "(0)" behind a country code and a
 // decimal point with nothing behind it. Digits without a plus are a number of the
 // plan's country; under the zero Plan they must begin with a country code and be
-// more than ten, for most national numbers are ten at most.
+// more than ten, for most national numbers are ten at most. A trunk prefix after
+// the country code is dropped, except in the strict form, which always names exactly
+// that number so that any stored record can be addressed.
 func (p Plan) ReadText(text string) (Span, error) {
 	if n, err := Parse(text); err == nil {
 		return Span{n, n}, nil
@@ -46,8 +52,11 @@ func (p Plan) ReadText(text string) (Span, error) {
 	}
 	// What stands around a dash between blanks is a range when both are numbers.
 	for _, between := range [...]string{" - ", " to ", " through ", " thru ", "..", " bis "} {
-		if from, to, ok := strings.Cut(s, between); ok {
+		if from, to, ok := strings.Cut(s, between); ok && len(keepDigits(from)) >= 7 { // not an area code
 			if first, err := p.one(from); err == nil {
+				if span, ok := p.hyphened(from, to); ok && between != " - " {
+					return spanned(span.First, span.Last)
+				}
 				if last, err := p.one(to); err == nil {
 					return spanned(first, last)
 				}
@@ -117,7 +126,7 @@ func (p *Plan) one(s string) (Number, error) {
 	global := strings.HasPrefix(s, "+") || strings.HasPrefix(s, "00")
 	if before, after, ok := strings.Cut(s, "(0)"); ok && global {
 		s = before + after
-		if code := exactly([]byte(keepDigits(before))); code != nil && code.Trunk != "0" {
+		if code := exactly([]byte(strings.TrimPrefix(keepDigits(before), "00"))); code != nil && code.Trunk != "0" {
 			s = before + "0" + after // Italy's numbers keep theirs
 		}
 	}
@@ -128,6 +137,9 @@ func (p *Plan) one(s string) (Number, error) {
 	if strings.HasPrefix(s, "-") || strings.ContainsAny(s, ";%") {
 		return 0, ErrNotE164 // a formula made it negative, or it is an extension's
 	}
+	if n, ok := withTrunkPrefix(s); ok {
+		return n, nil
+	}
 	bare := !global && p.Code == 0
 	d, err := p.Normalise([]byte(s))
 	switch {
@@ -135,8 +147,28 @@ func (p *Plan) one(s string) (Number, error) {
 		return 0, ErrWhichCountry
 	case err != nil:
 		return 0, err
+	case !global && d.Number < 1e10 && d.Number.CountryCode() != p.Code && keepDigits(s) == d.Number.String()[1:]:
+		return 0, ErrNational // 615-5551 lacks its area code; it is not +61 55551
 	}
 	return d.Number, nil
+}
+
+var codeThenZero = regexp.MustCompile(`^(\(?\+ ?\d{1,3}[-.() ]+0|00)[-.() \d]+$`)
+
+// withTrunkPrefix reads an international number that has a trunk zero after its
+// country code. After a plus the code must be set apart: +430 555 0110 is more likely
+// a US number with a stray plus.
+func withTrunkPrefix(s string) (Number, bool) {
+	if !strings.Contains(s, "+") && !strings.HasPrefix(s, "00") {
+		return 0, false
+	}
+	n, _ := Parse("+" + strings.TrimPrefix(keepDigits(s), "00"))
+	fixed, ok := n.WithoutTrunkPrefix()
+	if !ok || !codeThenZero.MatchString(s) {
+		return 0, false
+	}
+	code := strconv.Itoa(int(n.CountryCode()))
+	return fixed, s[0] == '0' || !strings.Contains(s, "+"+code+"0")
 }
 
 // plain takes away what a text has only for the eye or for a spreadsheet.
@@ -170,8 +202,11 @@ func rounded(s string) bool {
 		return true
 	}
 	mantissa, exponent, ok := strings.Cut(strings.ToUpper(s), "E")
+	if !ok {
+		return false
+	}
 	mantissa = strings.NewReplacer(".", "", ",", "").Replace(strings.TrimLeft(mantissa, "+-"))
-	return ok && onlyDigits(mantissa) && onlyDigits(strings.TrimLeft(exponent, "+-"))
+	return onlyDigits(mantissa) && onlyDigits(strings.TrimLeft(exponent, "+-"))
 }
 
 func onlyDigits(s string) bool { return s != "" && len(keepDigits(s)) == len(s) }
@@ -214,3 +249,26 @@ func (n Number) Domestic(code uint16) (Number, bool) {
 	meant, ok := codes[code].join(digits)
 	return meant, ok && meant.Dialable() == nil
 }
+
+// WithoutTrunkPrefix returns n without a trunk zero after its country code, as in
+// +49 030 123456. It returns false if there is none, or if the zero is part of the
+// number, as in Italy.
+func (n Number) WithoutTrunkPrefix() (Number, bool) {
+	var room [20]byte
+	code, national := split(n.AppendDigits(room[:0]))
+	if code == nil || national[0] != '0' || !strings.HasPrefix(code.Trunk, "0") {
+		return n, false
+	}
+	rest, ok := bytes.CutPrefix(national, []byte(code.Trunk))
+	if !ok || !code.isUsual(rest) || rest[0] == '0' {
+		return n, false
+	}
+	if fixed, ok := code.join(rest); ok {
+		return fixed, true
+	}
+	return n, false
+}
+
+// VariableLength reports whether the country's numbers vary so much in length that a
+// number without its area code can pass for a complete one, as in Germany.
+func (p Plan) VariableLength() bool { return bits.OnesCount16(p.usual) > 2 }
