@@ -2,18 +2,20 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"context"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/speakops/sipedge/cmd/internal/input"
 	"github.com/speakops/sipedge/routing"
+	"github.com/speakops/sipedge/routing/feed"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -102,7 +104,7 @@ type explained struct {
 const atOnce = 500
 
 func (c *explainCmd) many(ctx context.Context, d *desk, at time.Time) error {
-	calls, err := c.read(at)
+	calls, err := c.read(ctx, d, at)
 	if err != nil {
 		return badUsage{err}
 	}
@@ -179,20 +181,29 @@ func drawExplained(p *paper, all []explained) {
 	}
 }
 
-// maxCalls bounds a file.
-const maxCalls = 100_000
+// Limits of a file of calls.
+const (
+	maxCalls     = 100_000
+	maxCallValue = 1024    // bytes of a number, trunk or caller
+	maxRecord    = 1 << 20 // bytes of a decision record
+)
 
-func (c *explainCmd) read(at time.Time) ([]recorded, error) {
-	f, err := os.Open(c.File)
+func (c *explainCmd) read(ctx context.Context, d *desk, at time.Time) (calls []recorded, err error) {
+	extension := strings.ToLower(filepath.Ext(c.File))
+	records, limit := extension == ".jsonl" || extension == ".ndjson", int64(maxList)
+	if records {
+		limit = 1 << 40 // records are streamed, and most are not decisions
+	}
+	f, err := input.Open(ctx, c.File, d.In, limit)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	read := readCSV
-	if strings.HasSuffix(c.File, ".jsonl") || strings.HasSuffix(c.File, ".ndjson") {
-		read = readRecords
+	if records {
+		calls, err = readRecords(f, c.File)
+	} else {
+		calls, err = readCallTable(f, c.File, d.Err)
 	}
-	calls, err := read(f, c.File)
 	for i := range calls {
 		q := &calls[i].Question
 		if q.Trunk == "" {
@@ -211,48 +222,63 @@ func (c *explainCmd) read(at time.Time) ([]recorded, error) {
 	return calls, nil
 }
 
-func readCSV(f io.Reader, name string) (all []recorded, err error) {
-	r := csv.NewReader(f)
-	head, err := r.Read()
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+// appendCall adds a call to those of a file, within the limits.
+func appendCall(all []recorded, call *recorded, name string) ([]recorded, error) {
+	switch {
+	case len(all) == maxCalls:
+		return nil, fmt.Errorf("%s: more than %d calls; split it", name, maxCalls)
+	case max(len(call.Number), len(call.Trunk), len(call.Caller)) > maxCallValue:
+		return nil, fmt.Errorf("%s:%d: a number, trunk or caller is longer than %d bytes; expected one call on each line", name, call.line, maxCallValue)
 	}
-	for len(all) < maxCalls {
-		row, err := r.Read()
-		if errors.Is(err, io.EOF) {
-			return all, nil
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
-		line, _ := r.FieldPos(0)
+	return append(all, *call), nil
+}
+
+// readCallTable reads calls from any table format that an import accepts. Numbers
+// stay as they were dialed, because the edge reads them under the plan of their trunk.
+func readCallTable(f io.Reader, name string, warnings io.Writer) (all []recorded, err error) {
+	reader := feed.RowReader{Columns: map[string]string{"called": "public_number"}}
+	notes, err := reader.Cells(f, name, func(line int, names, cells []string) (err error) {
 		one := recorded{line: line}
-		for i, value := range row {
-			switch head[i] {
-			case "number", "public_number", "called":
-				one.Number = value
-			case "trunk":
-				one.Trunk = value
-			case "caller":
-				one.Caller = value
-			case "at":
-				if one.At, err = moment(value).in(time.Now()); err != nil {
-					return nil, fmt.Errorf("%s:%d: at: %w", name, line, err)
+		for i, value := range cells {
+			value = strings.TrimSpace(value)
+			switch column := strings.ToLower(strings.TrimSpace(names[i])); {
+			case column == "public_number":
+				if one.Number = value; strings.Contains(value, "+") && len(value) <= maxCallValue {
+					one.Number = input.Number(value)
 				}
-			default:
-				return nil, fmt.Errorf("%s:1: column %.40q is none of number, trunk, caller, at", name, head[i])
+			case column == "trunk":
+				one.Trunk = value
+			case column == "caller":
+				one.Caller = value
+			case column == "at":
+				if one.At, err = moment(value).in(time.Now()); err != nil {
+					return fmt.Errorf("%s:%d: at: %w", name, line, err)
+				}
+			case column != "":
+				return fmt.Errorf("%s: column %.40q is none of number, trunk, caller, at", name, names[i])
+			case value != "":
+				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; name it number, trunk, caller or at", name, line, i+1, value)
 			}
 		}
-		all = append(all, one)
+		all, err = appendCall(all, &one, name)
+		return err
+	})
+	for _, note := range notes {
+		fmt.Fprintln(warnings, printable(note))
 	}
-	return nil, fmt.Errorf("%s: more than %d calls; split it", name, maxCalls)
+	return all, err
 }
 
 // readRecords reads decision records; lines of other kinds are passed over.
 func readRecords(f io.Reader, name string) (all []recorded, err error) {
 	lines := bufio.NewScanner(f)
-	lines.Buffer(nil, 1<<20)
-	for n := 1; lines.Scan(); n++ {
+	lines.Buffer(nil, maxRecord)
+	n := 1
+	for ; lines.Scan(); n++ {
+		text := bytes.Trim(lines.Bytes(), " \t\ufeff")
+		if len(text) == 0 {
+			continue
+		}
 		var r struct {
 			Kind         string
 			PublicNumber string `json:"public_number"`
@@ -267,7 +293,7 @@ func readRecords(f io.Reader, name string) (all []recorded, err error) {
 			Forced       string
 			PSAP, Looped bool
 		}
-		if err := json.Unmarshal(lines.Bytes(), &r); err != nil {
+		if err := json.Unmarshal(text, &r); err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", name, n, err)
 		}
 		if r.Kind != "" && r.Kind != "decision" {
@@ -277,9 +303,12 @@ func readRecords(f io.Reader, name string) (all []recorded, err error) {
 		one.Question = admin.Question{
 			Number: orElse(orElse(r.PublicNumber, r.Number), r.Dialled), Trunk: r.Trunk, Caller: r.Caller, At: r.At, Forced: r.Forced, PSAP: r.PSAP,
 		}
-		if all = append(all, one); len(all) > maxCalls {
-			return nil, fmt.Errorf("%s: more than %d calls; split it", name, maxCalls)
+		if all, err = appendCall(all, &one, name); err != nil {
+			return nil, err
 		}
+	}
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return nil, fmt.Errorf("%s:%d: the line is longer than %d MiB; expected one decision record on each line", name, n, maxRecord>>20)
 	}
 	return all, lines.Err()
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -32,5 +34,28 @@ func TestRecordedDecisionsAreComparedByWhatWasKnown(t *testing.T) {
 	all, err := readRecords(strings.NewReader(`{"kind":"decision","public_number":"+12025550143","because":"test_override","forced":"speakops","psap":true}`), "calls")
 	if err != nil || all[0].Forced != "speakops" || !all[0].PSAP {
 		t.Errorf("%+v %v", all, err)
+	}
+}
+
+func TestCallTables(t *testing.T) {
+	for text, want := range map[string]string{
+		"\ufeffCalled;Trunk\r\n011 44 20 7946 0140;qa\r\n\x1a":  "011 44 20 7946 0140 on qa",
+		"Calls\n\nPhone Number\ttrunk\n+44 020 7946 0140\tqa\n": "+442079460140 on qa",
+		"2025550140\n":                          "2025550140 on ",
+		"number,\n+12025550140,+12025550141\n":  `calls:2: column 2 has the value "+12025550141" but no heading`,
+		"number\n" + strings.Repeat("1", 5000):  "calls:2: a number, trunk or caller is longer than",
+		"number\n" + strings.Repeat("1", 8<<20): "calls:2: found a line of more than 4 MiB",
+	} {
+		all, err := readCallTable(strings.NewReader(text), "calls", io.Discard)
+		got := fmt.Sprint(err)
+		if len(all) == 1 {
+			got = all[0].Number + " on " + all[0].Trunk
+		}
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("%.60q: got %.200s, want %s", text, got, want)
+		}
+	}
+	if _, err := readRecords(strings.NewReader("\n"+strings.Repeat("1", 2*maxRecord)), "calls"); err == nil || !strings.Contains(err.Error(), "calls:2: the line is longer") {
+		t.Error(err)
 	}
 }

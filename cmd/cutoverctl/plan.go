@@ -9,6 +9,7 @@ import (
 
 	"github.com/speakops/sipedge/cmd/internal/input"
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -110,6 +111,13 @@ func (c *planCmd) written(ctx context.Context, d *desk) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("--numbers: %w", err)
 	}
+	for _, text := range numbers {
+		if n, err := e164.Parse(text); err == nil {
+			if meant, ok := n.WithoutTrunkPrefix(); ok {
+				fmt.Fprintf(d.Err, "--numbers: warning: %s has a trunk prefix after its country code; did you mean %s?\n", n, meant)
+			}
+		}
+	}
 	btn := ""
 	if c.BTN != "" {
 		given, err := input.Numbers([]string{c.BTN}, c.Country)
@@ -173,8 +181,7 @@ func halves(window string) (open, shut string, ok bool) {
 	return strings.Cut(window, "/")
 }
 
-// maxList bounds a file of numbers, in bytes; how many an order may have is the
-// edge's to say.
+// maxList bounds a file of numbers, in bytes.
 const maxList = 64 << 20
 
 // listed is the numbers of a file, and the billing number that it names.
@@ -183,6 +190,7 @@ func (c *planCmd) listed(ctx context.Context, d *desk) (numbers []string, btn st
 	if err != nil {
 		return nil, "", err
 	}
+	reader.MaxNumbers = order.MaxNumbers
 	in, err := input.Open(ctx, c.From, d.In, maxList)
 	if err != nil {
 		return nil, "", err

@@ -35,6 +35,7 @@ func TestPlanFromAList(t *testing.T) {
 		"Phone Number\n":      "holds no numbers",
 		"(202) 555-0110\n":    "of which country",
 		"number\n1.20256E+10": "its last digits are lost",
+		"+12025500000 - +12025599999\n+13035550140\n": "too many numbers",
 	} {
 		if _, errs := do("anna", exitUsage, rest, list("list", text)); !strings.Contains(errs, says) {
 			t.Errorf("%q: %s", text, errs)

@@ -5,10 +5,12 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/speakops/sipedge/cmd/internal/input"
 	"github.com/speakops/sipedge/cmd/internal/progress"
+	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/routing/feed"
 )
 
@@ -88,10 +90,11 @@ type reconcileCmd struct {
 // one that was compared. routing_authority is never changed here.
 func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 	name := input.Name(c.File)
-	rows, _, err := c.read(ctx, s, c.File, time.Now())
+	file, _, err := c.readFile(ctx, s, c.File, time.Now())
 	if err != nil {
 		return err
 	}
+	rows := file.Rows
 	store, done, err := c.open(ctx, s)
 	if err != nil {
 		return err
@@ -115,6 +118,11 @@ func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 			extra = append(extra, all[i])
 		}
 	}
+	if c.Delete {
+		if err := checkDeletions(&file, extra); err != nil {
+			return badConfig{fmt.Errorf("%s: --delete is refused: %w; resolve the warnings above; nothing was written", name, err)}
+		}
+	}
 	began := time.Now()
 	bar := progress.New(len(writes), s.Err)
 	sum, err := store.Import(ctx, writes, feed.ImportOptions{DryRun: c.DryRun, Progress: bar.Add})
@@ -122,6 +130,25 @@ func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 	sum.Unchanged += len(rows) - len(writes)
 	err = reportImport(s, name, len(rows), sum, err, time.Since(began), c.DryRun)
 	return errors.Join(err, c.settle(ctx, s, store, name, extra))
+}
+
+// checkDeletions refuses to delete numbers that may be missing from the rows only
+// because part of the file was not read.
+func checkDeletions(file *feed.RowFile, extra []feed.Difference) error {
+	if file.Partial && len(extra) > 0 {
+		return errors.New("the list of numbers may be incomplete")
+	}
+	numbers := make([]e164.Number, len(extra))
+	for i := range extra {
+		numbers[i] = extra[i].Number
+	}
+	slices.Sort(numbers)
+	for _, span := range file.Overlooked {
+		if i, _ := slices.BinarySearch(numbers, span.First); i < len(numbers) && numbers[i] <= span.Last {
+			return fmt.Errorf("%s is in the file, in a cell that is not read", numbers[i])
+		}
+	}
+	return nil
 }
 
 // settle deals with numbers that only the store has.

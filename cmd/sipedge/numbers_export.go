@@ -5,6 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/cmd/internal/output"
@@ -14,11 +17,14 @@ import (
 )
 
 type exportCmd struct {
-	File string `arg:"" optional:"" default:"-" placeholder:"FILE" help:"Where to: CSV, an Excel workbook if it ends in .xlsx, JSON Lines if it ends in .jsonl; - is standard output. A file is replaced only when all of it is written."`
+	File string `arg:"" optional:"" default:"-" placeholder:"FILE" help:"Output file. Its extension selects the format: .csv, .tsv, .xlsx, .json or .jsonl; any other is CSV. - is standard output. A file is replaced only when all of it is written."`
 	RedisFlags
 	JSON      bool `name:"json" help:"JSON Lines on standard output."`
 	Revisions bool `help:"Add the column revision: such a row, imported, is refused if its record has changed since; and reapply brings it back into a Redis that has lost it."`
 }
+
+// otherFormats are extensions that promise a format that export does not write.
+var otherFormats = []string{".xls", ".xlsm", ".xlsb", ".ods", ".xml", ".html", ".yaml", ".yml", ".pdf", ".zip", ".gz"}
 
 // Run writes every live record, in order of numbers. Records that cannot be read are named, the
 // others written, and the exit code is 3.
@@ -35,6 +41,9 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 		}
 		_, err := c.write(ctx, s, store, s.Out, name)
 		return err
+	}
+	if extension := strings.ToLower(filepath.Ext(c.File)); slices.Contains(otherFormats, extension) {
+		fmt.Fprintf(s.Err, "%s: warning: %s is not an export format, so the file is CSV; use .csv, .tsv, .xlsx, .json or .jsonl\n", c.File, extension)
 	}
 	began := time.Now()
 	to, finish, err := output.Replace(c.File)

@@ -28,9 +28,15 @@ type fileFlags struct {
 // were read. Overrides that run at now are written as running ones. What was understood is told before anything is written; every mistake
 // comes back as one error.
 func (f *fileFlags) read(ctx context.Context, s streams, path string, now time.Time) (rows []feed.Row, sum string, err error) {
+	file, sum, err := f.readFile(ctx, s, path, now)
+	return file.Rows, sum, err
+}
+
+// readFile is like read, but also returns what the file may contain besides its rows.
+func (f *fileFlags) readFile(ctx context.Context, s streams, path string, now time.Time) (file feed.RowFile, sum string, err error) {
 	reader, err := f.Reader()
 	if err != nil {
-		return nil, "", badConfig{err}
+		return file, "", badConfig{err}
 	}
 	reader.Set, reader.Now = f.Set, now
 	name, digest := input.Name(path), sha256.New()
@@ -38,7 +44,6 @@ func (f *fileFlags) read(ctx context.Context, s streams, path string, now time.T
 	if err == nil {
 		defer in.Close()
 		all := io.TeeReader(in, digest)
-		var file feed.RowFile
 		file, err = reader.Read(all, name)
 		for _, note := range file.Notes {
 			fmt.Fprintln(s.Err, note)
@@ -46,27 +51,26 @@ func (f *fileFlags) read(ctx context.Context, s streams, path string, now time.T
 		if err == nil {
 			_, err = io.Copy(io.Discard, all) // what a workbook has behind its end
 		}
-		rows = file.Rows
 	}
 	var mistakes *feed.RowErrors
 	var large *input.TooLarge
 	var option *feed.OptionError
 	switch {
 	case ctx.Err() != nil:
-		return nil, "", fmt.Errorf("%s: interrupted; nothing was written", name)
+		return file, "", fmt.Errorf("%s: interrupted; nothing was written", name)
 	case errors.As(err, &large):
-		return nil, "", badConfig{fmt.Errorf("%w; nothing was written", large)}
+		return file, "", badConfig{fmt.Errorf("%w; nothing was written", large)}
 	case errors.As(err, &option):
-		return nil, "", badConfig{fmt.Errorf("%w; nothing was written", option)}
+		return file, "", badConfig{fmt.Errorf("%w; nothing was written", option)}
 	case errors.As(err, &mistakes):
-		return nil, "", badConfig{fmt.Errorf("%w\n%s: %s; nothing was written", err, name, count(len(mistakes.All)+mistakes.More, "mistake"))}
+		return file, "", badConfig{fmt.Errorf("%w\n%s: %s; nothing was written", err, name, count(len(mistakes.All)+mistakes.More, "mistake"))}
 	case err != nil:
-		return nil, "", badConfig{fmt.Errorf("cannot be read: %w; nothing was written", err)}
-	case len(rows) == 0:
-		return nil, "", badConfig{fmt.Errorf("%s: holds no numbers, only the names of columns; nothing was written", name)}
+		return file, "", badConfig{fmt.Errorf("cannot be read: %w; nothing was written", err)}
+	case len(file.Rows) == 0:
+		return file, "", badConfig{fmt.Errorf("%s: holds no numbers, only the names of columns; nothing was written", name)}
 	}
 	if given := append(append([]string{f.Country, f.Encoding, f.Sheet}, f.Map...), f.Set...); strings.Join(given, "") != "" {
 		fmt.Fprintf(digest, "%q", given) // the same file read otherwise is another import
 	}
-	return rows, hex.EncodeToString(digest.Sum(nil)), nil
+	return file, hex.EncodeToString(digest.Sum(nil)), nil
 }

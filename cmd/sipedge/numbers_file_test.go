@@ -30,3 +30,23 @@ func TestNumbersImportOfAPortalsExport(t *testing.T) {
 		}
 	}
 }
+
+func TestReconcileDoesNotDeleteUnreadNumbers(t *testing.T) {
+	redis := []string{"--redis", miniredis.RunT(t).Addr(), "--set", "routing_authority=legacy"}
+	if _, errs, code := numbers(t, with(redis, "import", file(t, "all.txt", "+12025550140 - +12025550141\n"))...); code != exitOK {
+		t.Fatal(errs)
+	}
+	for text, want := range map[string]string{
+		"DID,Fax\n+12025550140,+12025550141\n":              "+12025550141 is in the file, in a cell that is not read",
+		"DID,Qty\n+12025550140,2\n":                         "may be incomplete",
+		`{"data": [{"did": "+12025550140"}], "next": "/2"}`: "may be incomplete",
+	} {
+		if _, errs, code := numbers(t, with(redis, "reconcile", file(t, "list", text), "--delete")...); code != exitConfig || !strings.Contains(errs, want) {
+			t.Errorf("%q: exit code %d, %s", text, code, errs)
+		}
+	}
+	excluded := file(t, "list", "DID,Fax\n+12025550140,+12025550141\n")
+	if out, errs, code := numbers(t, with(redis, "reconcile", excluded, "--delete", "--map", "Fax=")...); code != exitOK || !strings.Contains(out, "1 deleted") {
+		t.Errorf("exit code %d, %s%s", code, out, errs)
+	}
+}

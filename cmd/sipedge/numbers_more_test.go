@@ -31,7 +31,7 @@ func with(redis []string, args ...string) []string { return append(args, redis..
 
 func TestNumbersExportIsWhatImportReads(t *testing.T) {
 	_, redis := stocked(t)
-	for _, name := range []string{"all.csv", "all.jsonl", "all.xlsx"} {
+	for _, name := range []string{"all.csv", "all.tsv", "all.json", "all.jsonl", "all.xlsx"} {
 		path := filepath.Join(t.TempDir(), name)
 		out, errs, code := numbers(t, with(redis, "export", path)...)
 		if code != exitOK || errs != "" || !strings.Contains(out, "3 numbers") {

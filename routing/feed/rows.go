@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -94,12 +95,18 @@ type RowReader struct {
 	Encoding string            // of a text that does not mark it and is not UTF-8, such as windows-1252
 	Sheet    string            // of a workbook that has several
 	Now      time.Time         // overrides that began before are written as running ones; zero: as the file has them
+
+	MaxNumbers int // refuses a file with more numbers before its ranges are expanded; 0 means no limit
 }
 
 // RowFile is what was read.
 type RowFile struct {
 	Rows  []Row
 	Notes []string // what was understood that is not as the file has it, and what looks like a mistake
+
+	// A number that is missing from Rows may still be meant. Notes has the details.
+	Overlooked []e164.Span // phone numbers in cells that were not read
+	Partial    bool        // the file lacks pages, or may have ranges that were read as single numbers
 }
 
 // Read reads a file as ReadRows does. The notes are there beside an error too.
@@ -108,7 +115,11 @@ func (o *RowReader) Read(in io.Reader, name string) (RowFile, error) {
 	if err != nil {
 		return RowFile{Notes: r.notes}, err
 	}
-	return RowFile{r.rows, r.notes}, nil
+	file := RowFile{Rows: r.rows, Notes: r.notes, Partial: r.partial}
+	for _, o := range r.overlooked {
+		file.Overlooked = append(file.Overlooked, o.Span)
+	}
+	return file, nil
 }
 
 // Numbers reads a list of numbers, alone or in a table whose other columns are left
@@ -123,7 +134,7 @@ func (o *RowReader) Numbers(in io.Reader, name string) (all []routing.PublicNumb
 }
 
 func (o *RowReader) read(in io.Reader, name string, list bool) (*rowReader, error) {
-	r := &rowReader{file: name, opts: o, list: list, lines: make(map[routing.PublicNumber]int)}
+	r := &rowReader{file: name, opts: o, list: list}
 	var err error
 	if r.plan, err = o.check(); err != nil {
 		return r, err
@@ -136,11 +147,22 @@ func (o *RowReader) read(in io.Reader, name string, list bool) (*rowReader, erro
 	default:
 		err = r.readTable(text, form)
 	}
+	if r.stop != nil {
+		err = r.stop
+	}
 	var wrong *sheet.Error
 	if errors.As(err, &wrong) {
 		r.wrong(max(wrong.Line, 1), "", wrong.Found, wrong.Expected)
 	} else if err != nil {
 		return r, fmt.Errorf("%s: %w", name, err)
+	}
+	r.checkDuplicates()
+	r.reportIgnored()
+	if r.added == 0 && len(r.errs.All) == 0 && len(r.overlooked) > 0 {
+		r.wrong(r.overlooked[0].line, "", "phone numbers only within other text", "CSV or tab-separated text with each number in its own cell, or one number on each line")
+	}
+	if len(r.errs.All) == 0 {
+		r.expand()
 	}
 	r.looksForeign()
 	if r.spoilt > 1 {
@@ -151,28 +173,50 @@ func (o *RowReader) read(in io.Reader, name string, list bool) (*rowReader, erro
 	}
 	if len(r.errs.All) > 0 {
 		r.rows = nil
+		slices.SortStableFunc(r.errs.All, func(a, b *RowError) int { return a.Line - b.Line })
 		return r, &r.errs
 	}
 	return r, nil
 }
 
 type rowReader struct {
-	file   string
-	opts   *RowReader
-	plan   e164.Plan
-	list   bool // only numbers are asked for
-	rows   []Row
-	lines  map[routing.PublicNumber]int // where a number came first
-	errs   RowErrors
-	notes  []string
-	over   []int // lines whose override has ended
-	spoilt int   // texts in the wrong encoding
-	bare   int   // numbers without a plus that were read with their country code in front
-	btn    routing.PublicNumber
-	out    []string          // keys of JSON that were left out
-	parts  bool              // numbers are spread over several columns
-	names  map[string]string // what the file calls our columns, where that differs
+	file  string
+	opts  *RowReader
+	plan  e164.Plan
+	near  e164.Plan // cache of planNear
+	list  bool      // only numbers are asked for
+	exact bool      // numbers name stored records and are never corrected
+
+	meanings map[string]meaning // cache of columnOf
+	names    map[string]string  // what the file calls our columns, where that differs
+
+	rows       []Row // one for each range until expand
+	entries    []entry
+	added      int // rows, valid or not
+	total      int // numbers
+	fromRanges int
+	latest     e164.Number
+	btn        routing.PublicNumber
+
+	regions      map[string]*region
+	ignoredKeys  map[string]*region
+	outsideCells []outsideCell
+	overlooked   []overlooked
+	pages        pages
+	partial      bool
+
+	stop     *sheet.Error // ends the read
+	errs     RowErrors
+	notes    []string
+	warnings []warning
+	over     []int    // lines whose override has ended
+	spoilt   int      // texts in the wrong encoding
+	bare     int      // numbers without a plus that were read with their country code in front
+	out      []string // keys of JSON that were left out
 }
+
+// nameOf returns what the file calls a column.
+func (r *rowReader) nameOf(word string) string { return cmp.Or(r.names[word], word) }
 
 func (r *rowReader) note(format string, args ...any) {
 	r.notes = append(r.notes, fmt.Sprintf(format, args...))
@@ -202,15 +246,21 @@ func columns() string {
 	return strings.Join(append(all, fieldRevision), ", ")
 }
 
-// add checks a row and keeps it. All mistakes of the row are reported.
-func (r *rowReader) add(line int, cells []cell) {
-	if r.parts {
-		cells = joined(cells)
+// add checks a row, keeps it, and returns its number or range. All errors of the row
+// are reported.
+func (r *rowReader) add(line int, cells []cell) e164.Span {
+	if r.stop != nil {
+		return e164.Span{}
+	}
+	r.added++
+	if i := slices.IndexFunc(cells, func(c cell) bool { return c.value == sheet.Unsaved }); i >= 0 {
+		r.wrong(line, cells[i].name, foundUnsaved, expectedSaved)
+		return e164.Span{}
 	}
 	row, set := Row{Line: line}, make([]string, 0, 2*len(cells))
 	var n routing.Number
 	var span e164.Span
-	wrong := false
+	wrong, extension := false, false
 	fail := func(column, found, expected string) {
 		wrong = true
 		r.wrong(line, column, found, expected)
@@ -218,7 +268,7 @@ func (r *rowReader) add(line int, cells []cell) {
 	for _, c := range cells {
 		switch c.name {
 		case fieldPublicNumber:
-			span = r.dialable(c, fail)
+			span, extension = r.number(line, c, cells, fail)
 			n.PublicNumber = span.First
 			continue
 		case fieldRevision:
@@ -226,19 +276,32 @@ func (r *rowReader) add(line int, cells []cell) {
 			continue
 		case fieldLRN:
 			c.value = strictly(r.plan, c.value)
+		case fieldNumberType:
+			var known bool
+			if c.value, known = r.numberType(line, c.value); !known {
+				continue
+			}
+		}
+		f := named[c.name]
+		if f == nil {
+			continue // a part of the number
 		}
 		if !utf8.ValidString(c.value) {
 			fail(c.name, quoted(c.value)+", which is not UTF-8", western(c.value))
 			continue
 		}
 		r.garbled(line, c)
-		f := named[c.name]
+		c.value = plainSpaces(c.value)
 		value, skip, err := c.stored(f)
 		if err == nil {
 			err = f.read(&n, value)
 		}
 		if err != nil {
-			fail(c.name, foundOf(c.value, err), expectedOf(f, err))
+			expected := expectedOf(f, err)
+			if c.name == fieldNumberType && !r.exact {
+				expected += `; to ignore the column, add --map "number_type="`
+			}
+			fail(c.name, foundOf(c.value, err), expected)
 			continue
 		}
 		if !skip {
@@ -260,20 +323,17 @@ func (r *rowReader) add(line int, cells []cell) {
 	if !wrong {
 		contradictions(&n, fail)
 	}
+	if span.First == 0 {
+		return span
+	}
+	e := entry{span, line, -1, extension}
 	if !wrong {
-		row.fields = pack(r.running(line, &n.Override, set))
+		row.Number, row.fields = span.First, pack(r.running(line, &n.Override, set))
+		e.row, r.rows = int32(len(r.rows)), append(r.rows, row)
 	}
-	for number := span.First; number != 0 && number <= span.Last; number++ {
-		if first, twice := r.lines[number]; twice {
-			fail(fieldPublicNumber, fmt.Sprintf("%s, which is on line %d already", number, first), "each number once; keep one of them")
-			continue
-		}
-		r.lines[number] = line
-		if !wrong {
-			row.Number = number
-			r.rows = append(r.rows, row)
-		}
-	}
+	r.entries, r.latest = append(r.entries, e), span.First
+	r.count(line, span)
+	return span
 }
 
 // strictly is a number in E.164; what is none stays, to be refused with its reason.

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
 
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/routing"
-	"github.com/speakops/sipedge/routing/e164"
 )
 
 // Lists that people keep are dirty. What is wrong in them is told, with what was
@@ -24,33 +24,52 @@ const wantNumber = "an E.164 number that can be dialled: + and 7 to 15 digits, c
 
 var errNoInstant = errors.New("no instant")
 
-// dialable is the number or the range that a cell names; it begins with 0 when there
-// is none.
-func (r *rowReader) dialable(c cell, fail report) e164.Span {
-	span, err := r.plan.ReadText(c.value)
-	switch {
-	case errors.Is(err, e164.ErrRounded):
-		fail(c.name, quoted(c.value), "the number itself: the spreadsheet has rounded or hidden it, and its last digits are lost; format the column as text there, and export it again")
-	case errors.Is(err, e164.ErrWhichCountry):
-		fail(c.name, quoted(c.value), wantNumber+"; or say once of which country the numbers are: --country US")
-	case errors.Is(err, e164.ErrRange):
-		fail(c.name, quoted(c.value), fmt.Sprintf("a range of at most %d numbers, the lower one first", e164.MaxSpan))
-	case err != nil:
-		fail(c.name, quoted(c.value), wantNumber)
-	default:
-		err := span.First.Dialable()
-		if err == nil && span.Last != span.First {
-			err = span.Last.Dialable()
-		}
-		if err != nil {
-			fail(c.name, quoted(c.value), "a number that can be dialled; "+err.Error())
-		}
-		if c.value[0] != '+' && r.plan.Code == 0 && !strings.Contains(c.value, "+") && !strings.HasPrefix(c.value, "00") {
-			r.bare++
-		}
-		return span
+const (
+	foundUnsaved  = "a formula without a saved value"
+	expectedSaved = "its value; " + resaveWorkbook
+)
+
+// numberTypes translates the number types of other products.
+var numberTypes = map[string]routing.NumberType{
+	"toll": routing.Local, "geographic": routing.Local, "landline": routing.Local, "fixed": routing.Local, "fixedline": routing.Local,
+	"cell": routing.Mobile, "cellular": routing.Mobile, "wireless": routing.Mobile, "freephone": routing.TollFree,
+}
+
+// numberType translates a number type. Other products use the same heading for other
+// things, such as Teams for CallingPlan, so an unknown value is skipped with a warning.
+// Under the exact heading number_type it remains an error.
+func (r *rowReader) numberType(line int, value string) (translated string, known bool) {
+	if _, err := routing.ParseNumberType(routing.WordOf(value)); err == nil || r.exact {
+		return value, true
 	}
-	return e164.Span{}
+	if t, ok := numberTypes[squashed(value)]; ok {
+		return t.String(), true
+	}
+	heading := r.names[fieldNumberType]
+	if heading == "" {
+		return value, true
+	}
+	r.warn("number type", line, func() string {
+		return fmt.Sprintf("%q: %s is not local, mobile or toll_free, so number_type is not set; to ignore the column, add --map %q", heading, quoted(value), heading+"=")
+	})
+	return "", false
+}
+
+// plainSpaces replaces no-break and other typographic spaces with ordinary ones, and
+// removes the invisible characters that text copied from a web page contains.
+func plainSpaces(value string) string {
+	if utf8.RuneCountInString(value) == len(value) {
+		return value
+	}
+	return strings.Map(func(r rune) rune {
+		switch {
+		case unicode.Is(unicode.Zs, r):
+			return ' '
+		case strings.ContainsRune("\u00ad\u200b\u200e\u200f\u2060\ufeff", r):
+			return -1
+		}
+		return r
+	}, value)
 }
 
 // maxForeign is how many numbers of another country are named.

@@ -2,11 +2,13 @@ package feed
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/speakops/sipedge/routing/e164"
+	"github.com/speakops/sipedge/routing/internal/phonecell"
 )
 
 // People call their columns as they like. Columns that describe a number are known
@@ -23,7 +25,11 @@ var synonyms = map[string]string{
 	"fullnumber": fieldPublicNumber, "wtn": fieldPublicNumber, "didnumbers": fieldPublicNumber, "phonenumbere164": fieldPublicNumber,
 	"endnumber": partLast, "endingnumber": partLast, "lastnumber": partLast, "tonumber": partLast, "rangeend": partLast,
 	"endtn": partLast, "endingtn": partLast, "lasttn": partLast, "totn": partLast, "tnto": partLast,
-	"countrycode": partCountry, "areacode": partArea, "npa": partArea, "vorwahl": partArea,
+	"areacode": partArea, "npa": partArea, "vorwahl": partArea,
+	"ortsvorwahl": partArea, "ortsnetzkennzahl": partArea, "onkz": partArea, "stdcode": partArea, "citycode": partArea, "ndc": partArea, "prefisso": partArea, "netnummer": partArea,
+	"nxx": partExchange, "rangesize": partSize, "rangelength": partSize,
+	"durchwahlvon": partFirstSuffix, "durchwahlbis": partLastSuffix, "dwvon": partFirstSuffix, "dwbis": partLastSuffix,
+	"lineuri": fieldPublicNumber, "onpremlineuri": fieldPublicNumber, "directorynumber": fieldPublicNumber, "phoneno": fieldPublicNumber,
 	"portingtn": fieldPublicNumber, "rufnummer": fieldPublicNumber, "telefonnummer": fieldPublicNumber,
 	"phonenumbertype": fieldNumberType, "tntype": fieldNumberType, "didtype": fieldNumberType,
 	"losingcarrier": "losing_provider", "losingsp": "losing_provider", "losingserviceprovider": "losing_provider", "oldcarrier": "losing_provider", "oldprovider": "losing_provider",
@@ -32,6 +38,11 @@ var synonyms = map[string]string{
 	"customer": fieldCustomer, "customername": fieldCustomer, "customerid": fieldCustomer, "enduser": fieldCustomer, "endusername": fieldCustomer,
 	"locationroutingnumber": fieldLRN, "underlyingprovider": "underlying_carrier",
 }
+
+// countryHeading matches the squashed headings of the country that a number is in,
+// but not those of an address, such as Billing Country.
+var countryHeading = regexp.MustCompile(`^((phone|number|did|iso)*country(iso|code|name|region|orregion|calling|dial|dialing|prefix|alpha|a|2|3|3166)*` +
+	`|iso(2|3|code)?|(calling|dialing|dialling)code|land|l(ä|ae)nder(vorwahl|code|kennzahl)|landesvorwahl|pays|pa[ií]s)$`)
 
 // beginnings are names of the column that has the first numbers of ranges.
 var beginnings = []string{"startnumber", "startingnumber", "firstnumber", "fromnumber", "rangestart", "starttn", "startingtn", "firsttn", "fromtn", "tnfrom"}
@@ -76,20 +87,72 @@ func (r *rowReader) namesNumbers(cell string) bool {
 	return word == fieldPublicNumber
 }
 
-// holdsNumber says that a cell may stand in that column, right or wrong.
-func holdsNumber(cell string) bool {
-	digits := 0
-	for _, c := range []byte(cell) {
-		if c >= '0' && c <= '9' {
-			digits++
-		}
-	}
-	return digits >= 7 && 2*digits >= len(cell)
+// maxNames limits how many distinct JSON keys are remembered.
+const maxNames = 1000
+
+// meaning is the result of columnOf.
+type meaning struct {
+	word     string
+	mapped   bool
+	expected string
 }
 
 // columnOf is the word that the name of a column means: "" for none. An unclear
 // name comes with what was expected in its place.
 func (r *rowReader) columnOf(name string) (word string, mapped bool, expected string) {
+	m, ok := r.meanings[name]
+	if !ok {
+		m.word, m.mapped, m.expected = r.lookUpColumn(name)
+		if r.meanings == nil || len(r.meanings) == maxNames {
+			r.meanings = map[string]meaning{}
+		}
+		r.meanings[name] = m
+	}
+	return m.word, m.mapped, m.expected
+}
+
+// isMapped reports whether --map names a column.
+func (r *rowReader) isMapped(name string) bool {
+	_, mapped, _ := r.columnOf(name)
+	return mapped
+}
+
+// ignoresSilently reports whether phone numbers in a column that is not read need no
+// warning: the operator excluded the column, or it is a record field such as lrn.
+func (r *rowReader) ignoresSilently(name string) bool {
+	word, mapped, _ := r.columnOf(name)
+	return mapped || word == fieldRevision || named[word] != nil
+}
+
+// prefer chooses between two columns with the same meaning, by --map and then by a
+// sample of their values. ok is false if the operator has to choose.
+func (r *rowReader) prefer(word string, names [2]string, values [2][]string) (second, ok bool) {
+	first := func(is func(string) bool) bool { return slices.ContainsFunc(values[0], is) }
+	other := func(is func(string) bool) bool { return slices.ContainsFunc(values[1], is) }
+	switch {
+	case names[0] == names[1]:
+		return false, false
+	case word != fieldPublicNumber && word != partCountry:
+		return false, false
+	case r.isMapped(names[0]) != r.isMapped(names[1]):
+		return r.isMapped(names[1]), true
+	case word == partCountry:
+		return !first(func(text string) bool { _, ok := phonecell.Country(text); return ok }), true
+	case first(phonecell.Is) != other(phonecell.Is):
+		return other(phonecell.Is), true // the other column is empty, or has extensions
+	}
+	// Exports often have each number in a national and an international format.
+	for i := range values[0] {
+		a, b := strings.TrimLeft(phonecell.Digits(values[0][i]), "0"), strings.TrimLeft(phonecell.Digits(values[1][i]), "0")
+		if !strings.HasSuffix(a, b) && !strings.HasSuffix(b, a) || (a == "") != (b == "") {
+			return false, false
+		}
+		second = second || len(b) > len(a)
+	}
+	return second, first(phonecell.Is)
+}
+
+func (r *rowReader) lookUpColumn(name string) (word string, mapped bool, expected string) {
 	for theirs, ours := range r.opts.Columns {
 		if squashed(theirs) == squashed(name) {
 			return ours, true, ""
@@ -104,6 +167,9 @@ func (r *rowReader) columnOf(name string) (word string, mapped bool, expected st
 	}
 	if slices.Contains(beginnings, key) {
 		word = fieldPublicNumber
+	}
+	if countryHeading.MatchString(key) {
+		word = partCountry
 	}
 	if word != "" {
 		return word, false, ""
@@ -122,7 +188,7 @@ func (r *rowReader) columnOf(name string) (word string, mapped bool, expected st
 
 // nearly says that two words differ in one place, by two letters at most.
 func nearly(a, b string) bool {
-	if len(a) < 6 || len(b) < 6 {
+	if len(a) < 6 || len(b) < 6 || a == "division" { // not a misspelled revision
 		return false
 	}
 	same := 0
@@ -137,7 +203,8 @@ func nearly(a, b string) bool {
 }
 
 // head understands the names of the columns: "" is one that is left out.
-func (r *rowReader) head(line int, names []string) ([]string, bool) {
+func (r *rowReader) head(line int, names []string, sample [][]string) ([]string, bool) {
+	redundant := r.redundant(names, sample)
 	mistakes := len(r.errs.All)
 	columns := make([]string, len(names))
 	seen := map[string]string{}
@@ -149,7 +216,7 @@ func (r *rowReader) head(line int, names []string) ([]string, bool) {
 		switch {
 		case strings.TrimSpace(name) == "":
 			continue
-		case r.list && word != fieldPublicNumber && !isPart(word) && !slices.Contains(billing, squashed(name)):
+		case redundant[i], r.list && word != fieldPublicNumber && !isPart(word) && !slices.Contains(billing, squashed(name)):
 			out = append(out, strings.TrimSpace(name))
 			continue
 		case expected != "":
@@ -167,15 +234,14 @@ func (r *rowReader) head(line int, names []string) ([]string, bool) {
 		}
 		if word != "" {
 			seen[word], columns[i] = name, word
-			r.parts = r.parts || isPart(word)
 			if !mapped && slices.Contains(beginnings, squashed(name)) {
 				first = strings.TrimSpace(name)
 			}
 		}
 	}
 	r.understood(line, read, out)
-	if first != "" && seen[partLast] == "" {
-		r.wrong(line, "", "column "+quoted(first)+" alone", fmt.Sprintf("a column with the last number of each range: say which by --map \"COLUMN=%s\", or that there are no ranges by --map %q", partLast, first+"="+fieldPublicNumber))
+	if first != "" && seen[partLast] == "" && seen[partSize] == "" {
+		r.wrong(line, "", "column "+quoted(first)+" alone", fmt.Sprintf("a column with the last number of each range: say which by --map \"COLUMN=%s\", or with its size by --map \"COLUMN=%s\", or that there are no ranges by --map %q", partLast, partSize, first+"="+fieldPublicNumber))
 	}
 	for _, name := range []string{fieldPublicNumber, fieldRoutingAuthority} {
 		if _, given := r.set(name); seen[name] == "" && !given && !r.list {
@@ -192,6 +258,23 @@ func (r *rowReader) head(line int, names []string) ([]string, bool) {
 		}
 	}
 	return columns, len(r.errs.All) == mistakes
+}
+
+// redundant marks the columns to which another with the same meaning is preferred.
+func (r *rowReader) redundant(names []string, sample [][]string) []bool {
+	marked, best := make([]bool, len(names)), map[string]int{}
+	for i, name := range names {
+		word, _, _ := r.columnOf(name)
+		j, seen := best[word]
+		if !seen || word == "" {
+			best[word] = i
+		} else if second, ok := r.prefer(word, [2]string{names[j], name}, [2][]string{valuesOf(sample, j), valuesOf(sample, i)}); ok && second {
+			marked[j], best[word] = true, i
+		} else {
+			marked[i] = ok
+		}
+	}
+	return marked
 }
 
 // understood tells what was made of names that are not ours.

@@ -19,19 +19,22 @@ import (
 type RowWriter struct {
 	to        *bufio.Writer
 	csv       *csv.Writer
-	book      *sheet.Writer // neither: JSON Lines
+	book      *sheet.Writer // neither: JSON
+	list      bool          // JSON objects are in a list, not JSON Lines
+	objects   int
 	revisions bool
 	cells     []string
 }
 
-// NewRowWriter writes CSV with a head line, a workbook when name ends in .xlsx, or
-// JSON Lines when it ends in .jsonl or .ndjson. With revisions each row says which
+// NewRowWriter writes the format that the extension of name selects: .xlsx, .tsv,
+// .json, .jsonl or .ndjson, and CSV for any other. With revisions each row says which
 // revision it shows; a row that is imported with it is refused when its record has
 // changed since.
 func NewRowWriter(to io.Writer, name string, revisions bool) (*RowWriter, error) {
 	w := &RowWriter{to: bufio.NewWriterSize(to, 64<<10), revisions: revisions}
 	switch {
-	case jsonLines(name):
+	case jsonLines(name), extension(name) == ".json":
+		w.list = !jsonLines(name)
 		return w, nil
 	case extension(name) == ".xlsx":
 		var err error
@@ -40,6 +43,9 @@ func NewRowWriter(to io.Writer, name string, revisions bool) (*RowWriter, error)
 		}
 	default:
 		w.csv = csv.NewWriter(w.to)
+		if extension(name) == ".tsv" {
+			w.csv.Comma = '\t'
+		}
 	}
 	head := []string{fieldPublicNumber}
 	for i := range vocabulary {
@@ -102,6 +108,10 @@ func (w *RowWriter) object(n *routing.Number) error {
 		}
 		before := ", "
 		switch {
+		case i == 0 && w.list && w.objects == 0:
+			before = "[\n{"
+		case i == 0 && w.list:
+			before = ",\n{"
 		case i == 0:
 			before = "{"
 		case i%2 == 1:
@@ -110,6 +120,9 @@ func (w *RowWriter) object(n *routing.Number) error {
 		_, _ = w.to.WriteString(before) // an error stays, and Flush tells it
 		_, _ = w.to.Write(text)
 	}
+	if w.objects++; w.list {
+		return w.to.WriteByte('}')
+	}
 	_, err := w.to.WriteString("}\n")
 	return err
 }
@@ -117,6 +130,10 @@ func (w *RowWriter) object(n *routing.Number) error {
 // Flush writes what is still held. It is called once, at the end.
 func (w *RowWriter) Flush() error {
 	switch {
+	case w.list && w.objects == 0:
+		_, _ = w.to.WriteString("[]\n")
+	case w.list:
+		_, _ = w.to.WriteString("\n]\n")
 	case w.book != nil:
 		if err := w.book.Flush(); err != nil {
 			return err
@@ -143,7 +160,7 @@ func spell(f *field, n *routing.Number) string {
 // legacy_route=old; an empty value clears the field. The error is a *RowErrors
 // that names no file.
 func MakeRow(number string, assignments []string) (Row, error) {
-	r := &rowReader{file: "set", opts: new(RowReader), lines: make(map[routing.PublicNumber]int)}
+	r := &rowReader{file: "set", opts: new(RowReader), exact: true}
 	cells := []cell{{fieldPublicNumber, number}}
 	seen := map[string]bool{fieldPublicNumber: true}
 	for _, a := range assignments {

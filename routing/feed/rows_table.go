@@ -10,10 +10,13 @@ import (
 	"unicode"
 
 	"github.com/speakops/sipedge/routing/e164"
+	"github.com/speakops/sipedge/routing/internal/phonecell"
 	"github.com/speakops/sipedge/routing/internal/sheet"
 )
 
-// readTable reads CSV and workbooks.
+const resaveWorkbook = "open the workbook in a spreadsheet program and save it again"
+
+// readTable reads text, workbooks and HTML.
 func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 	if _, err := in.Peek(1); errors.Is(err, io.EOF) {
 		expected := "a first line that names the columns: " + columns()
@@ -23,39 +26,52 @@ func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 		r.wrong(1, "", "an empty file", expected)
 		return nil
 	}
-	t, err := sheet.Read(in, form, sheet.Finder{Name: r.namesNumbers, Value: holdsNumber, Sheet: r.opts.Sheet})
+	t, err := sheet.Read(in, form, sheet.Finder{Name: r.namesNumbers, Value: phonecell.Is, Sheet: r.opts.Sheet, Outside: r.outside})
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if t.Hidden > 0 {
-			r.note("%s: warning: rows that the sheet hides are read too: %d", r.file, t.Hidden)
-		}
-	}()
+	defer t.Close()
+	defer r.noteMarkedRows(t)
 	if t.Head == nil {
 		return r.headless(t)
 	}
-	columns, ok := r.head(t.Line, t.Head)
+	names := make([]string, len(t.Head))
+	for i, name := range t.Head {
+		if names[i] = strings.TrimSpace(name); names[i] == "" && r.isMapped(unnamed(i)) {
+			names[i] = unnamed(i)
+		}
+	}
+	columns, ok := r.head(t.Line, names, t.Sample)
 	if !ok {
 		return nil
 	}
-	r.callThem(columns, t.Head)
-	btn := -1
+	r.callThem(columns, names)
+	btn, number := -1, slices.Index(columns, fieldPublicNumber)
 	if r.list {
-		btn = slices.IndexFunc(t.Head, func(name string) bool { return slices.Contains(billing, squashed(name)) })
+		btn = slices.IndexFunc(names, func(name string) bool { return slices.Contains(billing, squashed(name)) && !r.isMapped(name) })
+	}
+	ignored := make([]*region, len(names))
+	for i, name := range names {
+		switch {
+		case columns[i] != "" || i == btn || r.ignoresSilently(name):
+		case name == "":
+			ignored[i] = r.region(unnamed(i)+" (no heading)", unnamed(i))
+			ignored[i].mayEnd = i > number
+		default:
+			ignored[i] = r.region("column "+quoted(name), name)
+			r.outside("the heading row", t.Line, name)
+		}
 	}
 	cells := make([]cell, 0, len(columns)+len(r.opts.Set))
 	var wrong *sheet.Error
-	for {
+	for r.stop == nil {
 		line, record, err := t.Next()
-		switch {
-		case errors.Is(err, io.EOF):
-			return nil
-		case errors.As(err, &wrong) && wrong.Row:
+		if err != nil {
+			if !errors.As(err, &wrong) || !wrong.Row {
+				return ended(err)
+			}
 			r.wrong(line, "", wrong.Found, wrong.Expected)
 			continue
-		case err != nil:
-			return err
 		}
 		cells = cells[:0]
 		for i, value := range record {
@@ -63,10 +79,49 @@ func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 				cells = append(cells, cell{columns[i], sheet.Unescape(value)})
 			}
 		}
-		r.add(line, r.withSet(cells))
+		var own e164.Span
+		if !onlyFormulas(record, columns) {
+			own = r.add(line, r.withSet(cells))
+		}
+		for i, g := range ignored {
+			if g != nil {
+				r.ignore(g, line, record[i], own, r.isNational(cells))
+			}
+		}
 		if btn >= 0 {
 			r.billed(line, cell{t.Head[btn], record[btn]})
 		}
+	}
+	return nil
+}
+
+// unnamed returns the name by which --map refers to a column without a heading.
+func unnamed(index int) string { return fmt.Sprint("column ", index+1) }
+
+// onlyFormulas reports whether a row is empty except for unsaved formulas in ignored
+// columns, like the unused rows of a template.
+func onlyFormulas(record, columns []string) bool {
+	for i, value := range record {
+		if value != "" && (value != sheet.Unsaved || columns[i] != "") {
+			return false
+		}
+	}
+	return true
+}
+
+// isNational reports whether the number of a row depends on --country.
+func (r *rowReader) isNational(row []cell) bool {
+	return r.plan.Code != 0 && !slices.ContainsFunc(row, func(c cell) bool {
+		return c.name == partCountry || c.name == fieldPublicNumber && phonecell.IsGlobal(c.value)
+	})
+}
+
+func (r *rowReader) noteMarkedRows(t *sheet.Table) {
+	if t.Hidden > 0 {
+		r.note("%s: warning: rows that the sheet hides are read too: %d", r.file, t.Hidden)
+	}
+	if len(t.Struck) > 0 {
+		r.note("%s:%d: warning: rows that are struck through are read too: %d", r.file, t.Struck[0], len(t.Struck))
 	}
 }
 
@@ -75,7 +130,7 @@ func (r *rowReader) billed(line int, c cell) {
 	if strings.TrimSpace(c.value) == "" {
 		return
 	}
-	span := r.dialable(c, func(column, found, expected string) { r.wrong(line, column, found, expected) })
+	span, _ := r.number(line, c, nil, func(column, found, expected string) { r.wrong(line, column, found, expected) })
 	switch {
 	case r.btn == 0:
 		r.btn = span.First
@@ -91,7 +146,7 @@ func (r *rowReader) callThem(columns, names []string) {
 			if r.names == nil {
 				r.names = map[string]string{}
 			}
-			r.names[word] = strings.TrimSpace(names[i])
+			r.names[word] = names[i]
 		}
 	}
 }
@@ -113,17 +168,17 @@ func (r *rowReader) withSet(cells []cell) []cell {
 func (r *rowReader) headless(t *sheet.Table) error {
 	_, given := r.set(fieldRoutingAuthority)
 	left := false
-	for above := true; ; {
+	for above := true; r.stop == nil; {
 		line, record, err := t.Next()
 		switch {
 		case err != nil && (r.list || given || !errors.Is(err, io.EOF)):
 			return ended(err)
 		case above && title(record) != "":
-			r.note("%s: left out: %s", r.file, title(record))
+			r.note("%s: left out: %s", r.file, quotedIfLong(title(record)))
+			r.outside("the text above the table", line, title(record))
 			continue
-		case above && t.Column < len(record) && isText(record[t.Column]):
-			name := strings.TrimSpace(record[t.Column])
-			r.wrong(line, "", "column "+quoted(name)+" with numbers", fmt.Sprintf("a usual name such as Phone Number; or say what it is, by --map %q", name+"="+fieldPublicNumber))
+		case above && isHeading(record):
+			r.unknownHeading(line, record, t.Sample)
 			return nil
 		case !r.list && !given:
 			r.wrong(max(line, 1), "", "no column "+fieldPublicNumber, "a line that names the columns, public_number and routing_authority at least; for a list of numbers alone: --set routing_authority=legacy")
@@ -133,8 +188,8 @@ func (r *rowReader) headless(t *sheet.Table) error {
 		for i, text := range record {
 			switch {
 			case i == t.Column:
-			case holdsNumber(text) && strings.HasPrefix(strings.TrimSpace(text), "+"):
-			case holdsNumber(text):
+			case phonecell.Is(text) && strings.HasPrefix(strings.TrimSpace(text), "+"):
+			case phonecell.Is(text):
 				r.wrong(line, "", quoted(text)+" beside a number, and no line that names the columns", "a first line such as public_number,account")
 				return nil
 			default:
@@ -142,6 +197,7 @@ func (r *rowReader) headless(t *sheet.Table) error {
 					left = true
 					r.note("%s:%d: left out, as no line names it: %s", r.file, line, quoted(text))
 				}
+				r.outside("the text beside the numbers", line, text)
 				continue
 			}
 			for _, one := range listed(text) {
@@ -149,6 +205,66 @@ func (r *rowReader) headless(t *sheet.Table) error {
 			}
 		}
 	}
+	return nil
+}
+
+func quotedIfLong(text string) string {
+	const long = 200
+	if len(text) > long {
+		return quoted(text)
+	}
+	return text
+}
+
+// isHeading reports whether a row has text, and no cell that is a phone number.
+func isHeading(record []string) bool {
+	return slices.ContainsFunc(record, isText) && !slices.ContainsFunc(record, func(c string) bool { return phonecell.Is(c) || c == sheet.Unsaved })
+}
+
+// unknownHeading refuses a table in which no heading names the number column. It
+// suggests only columns that hold complete phone numbers.
+func (r *rowReader) unknownHeading(line int, names []string, sample [][]string) {
+	var advice []string
+	found := ""
+	for i, name := range names {
+		if name = strings.TrimSpace(name); name == "" {
+			continue
+		}
+		values := valuesOf(sample, i)
+		if j := slices.IndexFunc(values, r.isCompleteNumber); j >= 0 && mayBeNumberColumn(name, phonecell.Digits(values[j])) {
+			advice = append(advice, fmt.Sprintf("--map %q", name+"="+fieldPublicNumber))
+			found += ", " + quoted(name)
+		}
+	}
+	if len(advice) == 0 {
+		r.wrong(line, "", "no column that holds complete phone numbers", "a column such as Phone Number, with one number or range in each row")
+		return
+	}
+	r.wrong(line, "", "phone numbers under the unknown heading"+found[1:], "a heading such as Phone Number, or "+strings.Join(advice, " or "))
+}
+
+// isCompleteNumber reports whether a cell is a valid number, or could be with --country.
+func (r *rowReader) isCompleteNumber(cell string) bool {
+	if !phonecell.Is(cell) {
+		return false
+	}
+	cell, _ = phonecell.CutExtension(cell)
+	span, err := r.plan.ReadText(cell)
+	if errors.Is(err, e164.ErrWhichCountry) {
+		return len(phonecell.Digits(cell)) >= 8
+	}
+	return errors.Is(err, e164.ErrRounded) || err == nil && span.First.Dialable() == nil
+}
+
+// valuesOf returns one column of a sample.
+func valuesOf(sample [][]string, column int) []string {
+	values := make([]string, len(sample))
+	for i, row := range sample {
+		if column < len(row) {
+			values[i] = row[column]
+		}
+	}
+	return values
 }
 
 // ended is nil for the end of a file.
@@ -161,7 +277,7 @@ func ended(err error) error {
 
 // isText tells words from numbers, also from 1-800-FLOWERS.
 func isText(cell string) bool {
-	return strings.IndexFunc(strings.TrimSpace(cell), unicode.IsLetter) == 0 && !holdsNumber(cell)
+	return strings.IndexFunc(strings.TrimSpace(cell), unicode.IsLetter) == 0 && !phonecell.Is(cell)
 }
 
 // title is the text of a line that holds nothing else.
@@ -191,4 +307,56 @@ func listed(text string) []string {
 		}
 	}
 	return all
+}
+
+// Cells reads a table whose columns are not record fields, and calls each for every
+// row. names are the headings, in which that of the number column is replaced by
+// public_number; a plain list of numbers has only that column. Both slices are valid
+// until each returns. An error of each is returned unchanged.
+func (o *RowReader) Cells(in io.Reader, name string, each func(line int, names, cells []string) error) (notes []string, err error) {
+	r := &rowReader{file: name, opts: o}
+	located := func(err error) error {
+		var wrong *sheet.Error
+		if errors.As(err, &wrong) {
+			return &RowError{File: name, Line: max(wrong.Line, 1), Found: wrong.Found, Expected: wrong.Expected}
+		}
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	text, form, err := sheet.Open(in, o.Encoding)
+	if err != nil {
+		return nil, located(err)
+	}
+	if form == sheet.JSON {
+		return nil, located(&sheet.Error{Found: "JSON", Expected: "a table, or JSON Lines in a file named .jsonl"})
+	}
+	t, err := sheet.Read(text, form, sheet.Finder{Name: r.namesNumbers, Value: phonecell.Is, Sheet: o.Sheet, Outside: r.outside})
+	if err != nil {
+		return nil, located(err)
+	}
+	defer t.Close()
+	names := []string{fieldPublicNumber}
+	if t.Head != nil {
+		names = slices.Clone(t.Head)
+	}
+	if i := slices.IndexFunc(t.Head, r.namesNumbers); i >= 0 {
+		names[i] = fieldPublicNumber
+	}
+	for {
+		line, cells, err := t.Next()
+		switch {
+		case errors.Is(err, io.EOF):
+			r.noteMarkedRows(t)
+			r.reportIgnored()
+			return r.notes, nil
+		case err != nil:
+			return nil, located(err)
+		case len(cells) != len(names):
+			return nil, located(&sheet.Error{Line: line, Found: "several columns, and no heading for the numbers", Expected: "a first line that names the columns, one of them number"})
+		case slices.Contains(cells, sheet.Unsaved):
+			return nil, located(&sheet.Error{Line: line, Found: foundUnsaved, Expected: expectedSaved})
+		}
+		if err := each(line, names, cells); err != nil {
+			return nil, err
+		}
+	}
 }

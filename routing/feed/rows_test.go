@@ -263,7 +263,7 @@ func TestListsOfNumbers(t *testing.T) {
 // apostrophe of its own.
 func TestWhatIsWrittenComesBack(t *testing.T) {
 	n := routing.Number{PublicNumber: 12025550110, RoutingAuthority: routing.Legacy, PortingState: routing.Draft}
-	for _, name := range []string{"n.csv", "n.jsonl", "n.XLSX"} {
+	for _, name := range []string{"n.csv", "n.tsv", "n.json", "n.jsonl", "n.XLSX"} {
 		for _, text := range []string{`=HYPERLINK("http://127.0.0.1:9/x","Acme")`, "+Acme", "+12025550110", "-2+3", "@x", "'=x", "''+1", "'s Acme", "Acme, \"Ltd\""} {
 			n.CustomerAssignment = routing.CustomerID(text)
 			var b bytes.Buffer

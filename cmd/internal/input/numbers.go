@@ -8,6 +8,9 @@ import (
 	"github.com/speakops/sipedge/routing/e164"
 )
 
+// maxNumbers limits how many numbers the ranges of one command line expand to.
+const maxNumbers = 2_000_000
+
 // Numbers reads numbers and ranges of the command line as people write them; country
 // is that of --country, or "". The error names all that are none.
 func Numbers(texts []string, country string) ([]e164.Span, error) {
@@ -17,6 +20,7 @@ func Numbers(texts []string, country string) ([]e164.Span, error) {
 	}
 	all := make([]e164.Span, 0, len(texts))
 	var wrong []string
+	total := 0
 	for _, text := range texts {
 		span, err := plan.ReadText(text)
 		if errors.Is(err, e164.ErrWhichCountry) {
@@ -26,6 +30,10 @@ func Numbers(texts []string, country string) ([]e164.Span, error) {
 			wrong = append(wrong, fmt.Sprintf("%.40q is %v", text, err))
 		}
 		all = append(all, span)
+		total += int(span.Last-span.First) + 1
+	}
+	if total > maxNumbers {
+		wrong = append(wrong, fmt.Sprintf("too many numbers: %d; a command takes at most %d", total, maxNumbers))
 	}
 	if len(wrong) > 0 {
 		return nil, errors.New(strings.Join(wrong, "\n"))

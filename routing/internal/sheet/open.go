@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"regexp"
 	"strings"
 
 	"golang.org/x/text/encoding"
@@ -16,14 +17,31 @@ import (
 // Open looks at the first bytes of a file and says what it is. A text comes out in
 // UTF-8 with \n at the end of its lines; a byte-order mark is followed before the
 // encoding that was named, and without either the bytes stay as they are.
+// A zip or gzip archive of one file is unpacked.
 func Open(r io.Reader, named string) (*bufio.Reader, Form, error) {
+	return open(r, named, false)
+}
+
+func open(r io.Reader, named string, unpacked bool) (*bufio.Reader, Form, error) {
 	in := bufio.NewReaderSize(r, sample)
 	some, err := in.Peek(sample)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, Text, err
 	}
-	if form, err := known(some); form == Workbook || err != nil {
-		return in, form, err
+	if err := unsupported(some); err != nil {
+		return nil, Text, err
+	}
+	if unpack := unpacker(some); unpack != nil {
+		content, isWorkbook, err := unpack(in)
+		switch {
+		case err != nil:
+			return nil, Text, err
+		case isWorkbook:
+			return bufio.NewReader(content), Workbook, nil
+		case unpacked:
+			return nil, Text, unfit("an archive inside an archive", "the unpacked file")
+		}
+		return open(content, named, true)
 	}
 	code := encoding.Encoding(encoding.Nop)
 	if named != "" {
@@ -44,8 +62,15 @@ func Open(r io.Reader, named string) (*bufio.Reader, Form, error) {
 	} else if bytes.HasPrefix(some, []byte("\xef\xbb\xbf")) {
 		_, _ = in.Discard(3)
 	}
+	in = bufio.NewReaderSize(dosText{in}, sample)
 	if some, err = in.Peek(sample); err != nil && !errors.Is(err, io.EOF) {
 		return nil, Text, err
+	}
+	if markup.Match(some) {
+		return in, HTML, nil
+	}
+	if commentedJSON.Match(some) {
+		return nil, Text, unfit("a comment or a code fence before JSON", "only the JSON; delete the lines around it")
 	}
 	if oldEnds(some) {
 		in = bufio.NewReaderSize(&lineEnds{r: in}, sample)
@@ -56,28 +81,55 @@ func Open(r io.Reader, named string) (*bufio.Reader, Form, error) {
 	return in, textForm(some), nil
 }
 
-// known tells files that are no text by their first bytes.
-func known(some []byte) (Form, error) {
+const saveAs = "the sheet saved as .xlsx or as \"CSV UTF-8\""
+
+// markup matches the start of an HTML or XML document, or of an HTML fragment.
+var markup = regexp.MustCompile(`(?i)^\s*<(!|\?xml|(html|head|meta|title|link|style|body|div|p|h\d|table)[\s>])`)
+
+var commentedJSON = regexp.MustCompile("^(\\s*(//|/\\*|#|```).*\\n)+\\s*(\\[\\s*)?\\{")
+
+// unsupported returns an error for the formats that are recognized by their first
+// bytes but cannot be read.
+func unsupported(some []byte) error {
 	is := func(magic string) bool { return bytes.HasPrefix(some, []byte(magic)) }
-	const save = "the sheet saved as .xlsx or as \"CSV UTF-8\""
 	switch {
 	case is("PK\x03\x04") && bytes.Contains(some[:min(len(some), 200)], []byte("opendocument")):
-		return Text, unfit("an OpenDocument file", save)
-	case is("PK\x03\x04"):
-		return Workbook, nil
+		return unfit("an OpenDocument file", saveAs)
 	case is("\xd0\xcf\x11\xe0"):
-		return Text, unfit("an old Excel workbook, or one with a password", save)
+		return unfit("an old Excel workbook, or one with a password", saveAs)
+	case is("MIME-Version:"):
+		return unfit("a web archive or an email", saveAs)
 	case is("%PDF"):
-		return Text, unfit("a PDF", "the list that it was printed from")
+		return unfit("a PDF", "the list that it was printed from")
 	case is("{\\rtf"):
-		return Text, unfit("a text of a word processor", "a plain text, CSV or an Excel workbook")
-	case is("\x1f\x8b"):
-		return Text, unfit("a compressed file", "what is inside it")
+		return unfit("a text of a word processor", "a plain text, CSV or an Excel workbook")
+	case is("7z\xbc\xaf"), is("Rar!\x1a"), is("\xfd7zXZ"), is("\x28\xb5\x2f\xfd"), is("BZh91AY"):
+		return unfit("an archive that is neither zip nor gzip", "the unpacked file")
 	}
-	if start := bytes.ToLower(bytes.TrimLeft(some[:min(len(some), 200)], " \t\r\n\xef\xbb\xbf")); bytes.HasPrefix(start, []byte("<!doctype")) || bytes.HasPrefix(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<?xml")) {
-		return Text, unfit("a web page or XML", save+"; a portal sends its log-in page when a session is over")
+	return nil
+}
+
+// dosText drops the Ctrl-Z with which DOS and mainframe programs end a file. One in
+// the middle of a file is kept, so that it hides nothing.
+type dosText struct{ r *bufio.Reader }
+
+func (d dosText) Read(b []byte) (int, error) {
+	const ctrlZ, maxPadding = 0x1a, 1024
+	first, err := d.r.Peek(1)
+	if err != nil {
+		return 0, err
 	}
-	return Text, nil
+	if first[0] == ctrlZ {
+		rest, err := d.r.Peek(maxPadding)
+		if err != nil && (err != io.EOF || len(bytes.Trim(rest, "\x1a\r\n ")) == 0) {
+			return 0, err
+		}
+	}
+	buffered, _ := d.r.Peek(d.r.Buffered())
+	if i := bytes.IndexByte(buffered[1:], ctrlZ); i >= 0 {
+		b = b[:min(len(b), i+1)]
+	}
+	return d.r.Read(b)
 }
 
 // textForm tells JSON from a table: an object or a list, and not a title in brackets.

@@ -1,16 +1,16 @@
-// Package sheet answers: which rows does this file hold? It takes what people
-// save: CSV with any separator, encoding and line end, a title above the line that
-// names the columns, empty rows and columns, and Excel workbooks. Every row comes
-// with the line that its author sees.
+// Package sheet finds the table in a file and returns its rows with their line
+// numbers. It reads delimited and space-aligned text in any encoding, Excel workbooks
+// and HTML, also from inside an archive. Titles, empty rows and rules are skipped.
 package sheet
 
 import (
 	"bufio"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -21,6 +21,7 @@ const (
 	Text Form = iota
 	JSON
 	Workbook
+	HTML
 )
 
 // Error says what cannot be read. Line is 0 where the file as a whole is meant.
@@ -40,19 +41,51 @@ type Finder struct {
 	Name  func(cell string) bool // this names the column that every table has
 	Value func(cell string) bool // this may stand below that name
 	Sheet string                 // of a workbook; "" for the only one with a table
+
+	// Outside, if set, receives every cell that is not part of the table: titles,
+	// other sheets, and cells to the right of the last column. place describes where.
+	Outside func(place string, line int, cell string)
 }
+
+func (f *Finder) outside(place string, line int, cells []string) {
+	for _, c := range cells {
+		if c != "" && f.Outside != nil {
+			f.Outside(place, line, c)
+		}
+	}
+}
+
+// Unsaved is the text of a workbook cell whose formula has no saved value. No
+// valid cell or record contains it.
+const Unsaved = "\x00formula"
 
 // Table is the rows below the names of its columns.
 type Table struct {
-	Head   []string // nil: no line names the columns
-	Line   int      // of the head
-	Column int      // without a head: the first column of values
-	Sheet  string   // of a workbook
-	Hidden int      // rows so far that the sheet does not show
-	next   func() (line int, cells []string, err error)
+	Head   []string   // nil: no line names the columns
+	Line   int        // of the head
+	Column int        // without a head: the first column of values
+	Sheet  string     // of a workbook
+	Sample [][]string // the first rows below the head, which Next also returns
+
+	Hidden int   // rows so far that the sheet does not show
+	Struck []int // lines so far with struck-through text
+
+	finder *Finder
+	book   io.Closer
+	next   rowSource
 	peeked []row
-	wide   bool // every row is as wide as the head
+	wide   bool // rows may be shorter or longer than the head
 }
+
+// Close removes the temporary files of a large workbook.
+func (t *Table) Close() {
+	if t.book != nil {
+		_ = t.book.Close()
+	}
+}
+
+// rowSource returns the next row of a file, or io.EOF.
+type rowSource func() (line int, cells []string, err error)
 
 type row struct {
 	line  int
@@ -74,13 +107,14 @@ func (t *Table) Next() (line int, cells []string, err error) {
 		} else if line, cells, err = t.next(); err != nil {
 			return line, nil, err
 		}
-		if empty(cells) {
+		if empty(cells) || isDecoration(cells) || slices.Equal(cells, t.Head) {
 			continue
 		}
 		if t.Head == nil {
 			return line, cells, nil
 		}
-		if len(cells) > len(t.Head) && empty(cells[len(t.Head):]) {
+		if len(cells) > len(t.Head) && (t.wide || empty(cells[len(t.Head):])) {
+			t.finder.outside("the area right of the table", line, cells[len(t.Head):])
 			cells = cells[:len(t.Head)]
 		}
 		for t.wide && len(cells) < len(t.Head) {
@@ -102,102 +136,184 @@ func empty(cells []string) bool {
 	return true
 }
 
-// find looks for a table among the first rows of a file: the last line that names
-// its column before a value stands below one, or else the column of the first
-// value. A line with a value in it names nothing: TN is a state too.
-func (f *Finder) find(rows []row) (head, column int, found bool) {
-	head, column = -1, -1
-	first := -1
+// rowCount matches the footer that SQL clients print below a result.
+var rowCount = regexp.MustCompile(`^(\(\d+ rows?( affected)?\)|\d+ rows? (in set|selected)[ .(\d]*(sec\))?)$`)
+
+// isDecoration reports whether a row is a horizontal rule, a code fence or a row count.
+func isDecoration(cells []string) bool {
+	rule := false
+	for _, c := range cells {
+		if len(c) > 1 && c[0] == '+' && c[1]-'0' <= 9 {
+			return false // nearly always
+		}
+		if strings.TrimLeft(c, "-=+|:` ") != "" {
+			return strings.Contains(c, " row") && empty(cells[1:]) && rowCount.MatchString(strings.TrimSpace(c))
+		}
+		rule = rule || strings.Contains(c, "--") || strings.Contains(c, "==") || c == "```"
+	}
+	return rule
+}
+
+// evidence ranks how certainly some rows are the table.
+type evidence int
+
+const (
+	nothing evidence = iota
+	headOnly
+	valuesOnly
+	headAndValues
+)
+
+// location is where a table starts among the first rows of a file.
+type location struct {
+	evidence evidence
+	head     int // index of the heading row, or -1
+	column   int // of the first value, if there is no heading row
+	width    int // of the heading row, or of the row with the first value
+}
+
+// find locates the table: the last row that names the number column before a value
+// appears in that column, or else the first value. A name in a data row is not a
+// heading: TN is also a state.
+func (f *Finder) find(rows []row) location {
+	named, first := location{head: -1}, location{head: -1}
+	var columns []int // that the heading row names
 	for i, r := range rows {
-		name, value := slices.IndexFunc(r.cells, f.Name), slices.IndexFunc(r.cells, f.Value)
+		value := slices.IndexFunc(r.cells, f.Value)
+		below := func(is func(string) bool) bool {
+			return slices.ContainsFunc(columns, func(c int) bool { return c < len(r.cells) && is(r.cells[c]) })
+		}
+		numeric := slices.ContainsFunc(r.cells, isNumeric)
 		switch {
-		case value < 0 && name >= 0:
-			head, column = i, name
-		case value >= 0 && head >= 0 && column < len(r.cells) && f.Value(r.cells[column]):
-			return head, 0, true
-		case value >= 0 && first < 0:
-			first = value
+		case below(f.Value):
+			named.evidence = headAndValues
+			return named
+		case value < 0 && slices.ContainsFunc(r.cells, f.Name) && (!numeric || named.evidence == nothing):
+			named, columns = location{head: i, width: len(r.cells)}, nil
+			if !numeric {
+				named.evidence = headOnly
+			}
+			for c, name := range r.cells {
+				if f.Name(name) {
+					columns = append(columns, c)
+				}
+			}
+		case named.evidence == headOnly && below(isNumeric):
+			named.evidence = headAndValues // parts of numbers, or invalid ones
+		case value >= 0 && first.evidence == nothing:
+			first = location{valuesOnly, -1, value, len(r.cells)}
 		}
 	}
-	if head >= 0 {
-		return head, 0, true
+	if named.evidence != nothing {
+		return named
 	}
-	return -1, max(first, 0), first >= 0
+	return first
 }
 
-// Read finds the table of a text or a workbook. The error is an *Error, or one of
-// reading. A file without a table is all rows, with no head.
+func isNumeric(cell string) bool {
+	cell = strings.TrimLeft(cell, " +(")
+	return cell == Unsaved || cell != "" && cell[0] >= '0' && cell[0] <= '9'
+}
+
+// firstRows reads the rows in which a table is searched for.
+func firstRows(next rowSource) (rows []row, err error) {
+	for len(rows) < look {
+		line, cells, err := next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return rows, err
+		}
+		if !empty(cells) {
+			rows = append(rows, row{line, slices.Clone(cells)})
+		}
+	}
+	return rows, nil
+}
+
+// start sets the heading and the sample of a table from its first rows.
+func (t *Table) start(rows []row, at location) {
+	t.Column = at.column
+	if at.head >= 0 {
+		t.Head, t.Line = rows[at.head].cells, rows[at.head].line
+		for _, r := range rows[:at.head] {
+			t.finder.outside("the text above the table", r.line, r.cells)
+		}
+	}
+	for _, r := range rows[at.head+1:] {
+		if !isDecoration(r.cells) {
+			t.Sample = append(t.Sample, r.cells)
+		}
+		for t.wide && t.Head != nil && len(t.Head) < len(r.cells) {
+			t.Head = append(t.Head, "")
+		}
+	}
+}
+
+// Read finds the table of a file. The error is an *Error, or one of reading. A file
+// without a table is all rows, with no head.
 func Read(in *bufio.Reader, form Form, f Finder) (*Table, error) {
-	if form == Workbook {
+	switch form {
+	case Workbook:
 		return f.workbook(in)
+	case HTML:
+		return f.html(in)
 	}
-	some, err := in.Peek(sample)
-	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, bufio.ErrBufferFull) {
-		return nil, err
-	}
-	comma, head, column, found := f.separator(string(some), err == nil)
-	c := csv.NewReader(in)
-	c.Comma, c.FieldsPerRecord, c.ReuseRecord = comma, -1, true
-	t := &Table{Column: column, next: func() (int, []string, error) {
-		cells, err := c.Read()
-		if err != nil {
-			return 0, nil, unreadable(err)
-		}
-		line, _ := c.FieldPos(0)
-		return line, cells, nil
-	}}
-	if !found || head < 0 {
-		return t, nil
-	}
-	c.LazyQuotes = true // a title may quote what it likes
-	for range head + 1 {
-		line, cells, err := t.next()
-		if err != nil {
-			return nil, err
-		}
-		t.Line, t.Head = line, append(t.Head[:0], cells...)
-	}
-	c.LazyQuotes = false
-	return t, nil
+	return f.text(in)
 }
 
-// separator is the one by which a table is found, with most columns in its head.
-func (f *Finder) separator(text string, more bool) (comma rune, head, column int, found bool) {
-	if i := strings.LastIndexByte(text, '\n'); more && i > 0 {
-		text = text[:i+1] // half a row says nothing
+// choose returns the one sheet that holds the table, and passes the cells of the
+// others to Outside.
+func (f *Finder) choose(sheets []*Table) (*Table, error) {
+	if f.Sheet != "" {
+		var names []string
+		for _, t := range sheets {
+			names = append(names, t.Sheet)
+		}
+		sheets = slices.DeleteFunc(sheets, func(t *Table) bool { return !strings.EqualFold(t.Sheet, f.Sheet) })
+		if len(sheets) == 0 {
+			return nil, unfit("no sheet "+strconv.Quote(f.Sheet), "one of "+strings.Join(names, ", "))
+		}
 	}
-	comma, most := ',', 0
-	for _, try := range []rune{',', ';', '\t', '|'} {
-		c := csv.NewReader(strings.NewReader(text))
-		c.Comma, c.FieldsPerRecord, c.LazyQuotes = try, -1, true
-		var rows []row
-		for len(rows) < look {
-			cells, err := c.Read()
-			if err != nil {
+	var best *Table
+	var at location
+	var ties []string
+	for _, t := range sheets {
+		var err error
+		if t.peeked, err = firstRows(t.next); err != nil {
+			return nil, unreadableSheet(t.Sheet, err)
+		}
+		switch l := f.find(t.peeked); {
+		case best == nil || l.evidence > at.evidence:
+			best, at, ties = t, l, []string{strconv.Quote(t.Sheet)}
+		case l.evidence == at.evidence && l.evidence >= valuesOnly:
+			ties = append(ties, strconv.Quote(t.Sheet))
+		}
+	}
+	switch {
+	case best == nil:
+		return nil, unfit("a workbook without sheets", saveAs)
+	case len(ties) > 1:
+		return nil, unfit("numbers in the sheets "+strings.Join(ties, " and "), "one of them, by --sheet NAME")
+	}
+	for _, t := range sheets {
+		for place := "sheet " + strconv.Quote(t.Sheet); t != best; {
+			line, cells, err := t.Next()
+			if errors.Is(err, io.EOF) {
 				break
 			}
-			rows = append(rows, row{cells: cells})
-		}
-		at, col, ok := f.find(rows)
-		if !ok {
-			continue
-		}
-		wide := 1
-		if at >= 0 {
-			wide = 1 + len(rows[at].cells) // a head is better than none
-		}
-		if wide > most {
-			comma, head, column, found, most = try, at, col, true, wide
+			if err != nil {
+				return nil, unreadableSheet(t.Sheet, err)
+			}
+			f.outside(place, line, cells)
 		}
 	}
-	return comma, head, column, found
+	best.start(best.peeked, at)
+	best.peeked = best.peeked[at.head+1:]
+	return best, nil
 }
 
-// unreadable turns an error of syntax into one with its line.
-func unreadable(err error) error {
-	var syntax *csv.ParseError
-	if !errors.As(err, &syntax) {
-		return err
-	}
-	return &Error{Line: syntax.Line, Found: fmt.Sprintf("at byte %d what is no CSV (%v)", syntax.Column, syntax.Err), Expected: "CSV as in RFC 4180; what follows was not read"}
+func unreadableSheet(name string, err error) *Error {
+	return unfit("sheet "+strconv.Quote(name)+", which cannot be read ("+err.Error()+")", saveAgain)
 }

@@ -119,7 +119,7 @@ func TestCleanTablesAreReadAsTheLibraryDoes(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	for _, text := range []string{"number,b\n+1,x\n", "sep=;\nnumber;b\r\n+1;\"x", "\xff\xfen\x00u\x00m\x00", "\ufeffnumber\r+1\r", "PK\x03\x04", "{}", "a|b\n\n\n", "+1,+2"} {
+	for _, text := range []string{"number,b\n+1,x\n", "sep=;\nnumber;b\r\n+1;\"x", "\xff\xfen\x00u\x00m\x00", "\ufeffnumber\r+1\r", "PK\x03\x04", "{}", "a|b\n\n\n", "number\tb\n+1\t\"x\ny\"\x1a", "a  number\n-  ------\nx  +1\n", "<table><tr><td rowspan=2>number<td colspan=2><tr><td>+1</table>", "+1,+2"} {
 		f.Add([]byte(text))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {

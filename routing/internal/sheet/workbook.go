@@ -1,8 +1,12 @@
 package sheet
 
 import (
-	"bufio"
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,103 +19,178 @@ const (
 	maxInMemory = 64 << 20 // of one sheet; a larger one goes through a temporary file
 )
 
-// workbook finds the one sheet that has a table.
-func (f *Finder) workbook(in *bufio.Reader) (*Table, error) {
-	book, err := excelize.OpenReader(in, excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxInMemory})
+const saveAgain = "the sheet saved anew, or as \"CSV UTF-8\""
+
+func unreadableWorkbook(err error) *Error {
+	return unfit("a workbook that cannot be read ("+err.Error()+")", saveAgain)
+}
+
+// workbook returns the one sheet that has a table.
+func (f *Finder) workbook(in io.Reader) (t *Table, err error) {
+	data, err := io.ReadAll(in)
 	if err != nil {
-		return nil, unfit("a workbook that cannot be read ("+err.Error()+")", "the sheet saved anew, or as \"CSV UTF-8\"")
+		return nil, err
 	}
-	var found *Table
-	var with []string
-	names := book.GetSheetList()
-	for _, name := range names {
-		if f.Sheet != "" && !strings.EqualFold(f.Sheet, name) {
-			continue
-		}
-		t, ok, err := f.sheet(book, name)
+	book, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxInMemory})
+	if err != nil {
+		return nil, unreadableWorkbook(err)
+	}
+	defer func() {
 		if err != nil {
 			_ = book.Close()
-			return nil, unfit("sheet "+strconv.Quote(name)+", which cannot be read ("+err.Error()+")", "the sheet saved anew, or as \"CSV UTF-8\"")
 		}
-		if ok || found == nil {
-			found = t
-		}
-		if ok {
-			with = append(with, strconv.Quote(name))
-		}
+	}()
+	parts, err := openParts(data)
+	if err != nil {
+		return nil, unreadableWorkbook(err)
 	}
-	switch {
-	case found == nil:
-		_ = book.Close()
-		return nil, unfit("no sheet "+strconv.Quote(f.Sheet), "one of "+strings.Join(names, ", "))
-	case len(with) > 1:
-		_ = book.Close()
-		return nil, unfit("numbers in the sheets "+strings.Join(with, " and "), "one of them, by --sheet NAME")
+	var sheets []*Table
+	for _, name := range book.GetSheetList() {
+		t := &Table{Sheet: name, finder: f, book: book, wide: true}
+		w := &worksheet{table: t, book: book, parts: parts, styles: map[int]style{}}
+		t.next = w.next
+		sheets = append(sheets, t)
 	}
-	next := found.next
-	found.next = func() (int, []string, error) {
+	if t, err = f.choose(sheets); err != nil {
+		return nil, err
+	}
+	next := t.next
+	t.next = func() (int, []string, error) {
 		line, cells, err := next()
-		if err != nil {
-			_ = book.Close() // removes its temporary files
+		if err != nil && !errors.Is(err, io.EOF) {
+			err = unreadableSheet(t.Sheet, err)
 		}
 		return line, cells, err
 	}
-	return found, nil
+	return t, nil
 }
 
-// sheet reads the first rows of a sheet, and the others as they are asked for.
-func (f *Finder) sheet(book *excelize.File, name string) (*Table, bool, error) {
-	shown, err := book.Rows(name)
-	if err != nil {
-		return nil, false, err
-	}
-	raw, err := book.Rows(name)
-	if err != nil {
-		return nil, false, err
-	}
-	t := &Table{Sheet: name, wide: true}
-	line := 0
-	t.next = func() (int, []string, error) {
-		line++
-		if !shown.Next() || !raw.Next() {
-			if err := shown.Error(); err != nil {
-				return line, nil, err
+// worksheet streams one sheet twice in step: through excelize for the displayed
+// text, and as XML for the stored values, formulas and styles.
+type worksheet struct {
+	table  *Table
+	book   *excelize.File
+	parts  *parts
+	styles map[int]style
+
+	shown  *excelize.Rows
+	stored *storedRows
+	line   int // of shown
+	merges merges
+	done   bool
+}
+
+// style is the part of a cell style that affects the meaning of a cell.
+type style struct {
+	struck bool
+	format string // custom number format
+}
+
+func (w *worksheet) style(id int) style {
+	s, ok := w.styles[id]
+	if !ok {
+		if full, err := w.book.GetStyle(id); err == nil {
+			s.struck = full.Font != nil && full.Font.Strike
+			if full.CustomNumFmt != nil {
+				s.format = *full.CustomNumFmt
 			}
-			return line, nil, io.EOF
 		}
-		cells, err := shown.Columns()
-		if err != nil {
-			return line, nil, err
-		}
-		if shown.GetRowOpts().Hidden && !empty(cells) {
-			t.Hidden++
-		}
-		values, err := raw.Columns(excelize.Options{RawCellValue: true})
-		if err != nil {
-			return line, nil, err
-		}
-		for i := range min(len(cells), len(values)) {
-			cells[i] = meant(cells[i], values[i])
-		}
-		return line, cells, nil
+		w.styles[id] = s
 	}
-	var rows []row
-	for len(rows) < look {
-		line, cells, err := t.next()
-		if err == io.EOF {
-			break
-		}
-		if err != nil {
-			return nil, false, err
-		}
-		rows = append(rows, row{line, cells})
+	return s
+}
+
+func (w *worksheet) open() (err error) {
+	if w.shown, err = w.book.Rows(w.table.Sheet); err != nil {
+		return err
 	}
-	head, column, found := f.find(rows)
-	t.Column, t.peeked = column, rows
-	if found && head >= 0 {
-		t.Head, t.Line, t.peeked = rows[head].cells, rows[head].line, rows[head+1:]
+	if w.merges.pending, err = w.parts.merges(w.table.Sheet); err != nil {
+		return err
 	}
-	return t, found, nil
+	w.stored, err = w.parts.rows(w.table.Sheet)
+	return err
+}
+
+func (w *worksheet) next() (line int, cells []string, err error) {
+	if w.done {
+		return w.line, nil, io.EOF
+	}
+	if w.shown == nil {
+		if err := w.open(); err != nil {
+			return 0, nil, err
+		}
+	}
+	stored, err := w.stored.next()
+	if err != nil {
+		w.done = true
+		return w.line, nil, err
+	}
+	if stored.line <= w.line {
+		return w.line, nil, fmt.Errorf("row %d follows row %d", stored.line, w.line)
+	}
+	for ; w.line < stored.line; w.line++ {
+		if !w.shown.Next() {
+			return w.line, nil, cmp.Or(w.shown.Error(), io.ErrUnexpectedEOF)
+		}
+		if cells, err = w.shown.Columns(); err != nil {
+			return w.line, nil, err
+		}
+	}
+	struck := false
+	for _, c := range stored.cells {
+		if c.column >= len(cells) {
+			continue
+		}
+		s, text := w.style(c.style), &cells[c.column]
+		switch digits, formatted := formatDigits(s.format, c.value); {
+		case c.unsaved:
+			*text = Unsaved
+		case c.numeric && formatted:
+			*text = digits
+		case c.numeric:
+			*text = meant(*text, c.value)
+		}
+		struck = struck || *text != "" && (s.struck || c.struck)
+	}
+	if struck {
+		w.table.Struck = append(w.table.Struck, w.line)
+	}
+	if stored.hidden && !empty(cells) {
+		w.table.Hidden++
+	}
+	return w.line, w.merges.fill(w.line, cells), nil
+}
+
+// merge is a cell that spans several rows.
+type merge struct {
+	top, bottom, column int
+	text                string
+}
+
+// merges repeats merged cells in all their rows.
+type merges struct {
+	pending []merge // sorted by top
+	active  []merge
+}
+
+// fill must be called with ascending lines. An empty row stays empty.
+func (m *merges) fill(line int, cells []string) []string {
+	m.active = slices.DeleteFunc(m.active, func(a merge) bool { return a.bottom < line })
+	if !empty(cells) {
+		for _, a := range m.active {
+			for len(cells) <= a.column {
+				cells = append(cells, "")
+			}
+			cells[a.column] = a.text
+		}
+	}
+	for ; len(m.pending) > 0 && m.pending[0].top <= line; m.pending = m.pending[1:] {
+		if p := m.pending[0]; p.top == line && p.column < len(cells) {
+			p.text = cells[p.column]
+			m.active = append(m.active, p)
+		}
+	}
+	return cells
 }
 
 // meant is what the author of a cell sees, or the number behind it where the sheet
