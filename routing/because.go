@@ -46,6 +46,9 @@ const (
 	NoRoute       Because = "no_route"        // no route configured for the holder, or it has no gateway
 	WrongRoute    Because = "wrong_route"     // the record's route belongs to the other authority
 	PSTNComesBack Because = "pstn_comes_back" // a pstn_same_tn route once the network brings the number to us
+
+	DestinationRefused Because = "destination_refused" // the route may not call the record's destination
+	DestinationLoop    Because = "destination_loop"    // the record's destination leads back to the number
 )
 
 // Reasons lists every Because of this package, for those who count by it.
@@ -56,6 +59,6 @@ func Reasons() []Because {
 		SnappedBackTo, RecordOverState, NoAuthority, BeforeCut, Cut,
 		RolledBack, ClockUncertain, ClockTooWide, RevisionUnresolved, SettledOverRecord, OverrideBlock, OverrideForceLegacy,
 		OverrideForceSpeakOps, TestOverride, LoopGuard, PSAP, RescueEarlyDisconnect,
-		FallbackAfterCut, NoRoute, WrongRoute, PSTNComesBack,
+		FallbackAfterCut, NoRoute, WrongRoute, PSTNComesBack, DestinationRefused, DestinationLoop,
 	}
 }

@@ -27,6 +27,14 @@ func (b Brief) RoutingAuthority() RoutingAuthority {
 // Assigned says that a customer holds the number.
 func (b Brief) Assigned() bool { return label(b.key)&labelAssigned != 0 }
 
+// Destinations returns the record's destinations.
+func (b Brief) Destinations() (d Destinations) {
+	if b.said.hasDestination() {
+		_, d = b.terms.arena.at(b.said.customer())
+	}
+	return d
+}
+
 // plain says that the record has no override and no routes of its own.
 func (b Brief) plain() bool { return label(b.key)&labelPlain != 0 }
 

@@ -1,6 +1,9 @@
 package routing
 
-import "time"
+import (
+	"errors"
+	"time"
+)
 
 // Decide answers one question: where does this call go? It reads only its
 // arguments, so a Decision can be explained from a log line years later. at is
@@ -226,7 +229,7 @@ func (q *question) carry(call *Call, d *Decision) {
 	route, why := q.passable(authority)
 	t.route(number.route(authority), authority, route, why)
 	switch {
-	case why == PSTNComesBack:
+	case why == PSTNComesBack || why == DestinationLoop:
 		*d = Refuse(Loop, why)
 		return
 	case why != "":
@@ -234,11 +237,15 @@ func (q *question) carry(call *Call, d *Decision) {
 		return
 	}
 	d.routeTo(route, because)
-	d.Order.sort(route.Gateways, call.Draw, q.view)
+	if d.Destinations = number.Destinations(); !d.Destinations.Of(authority).IsURI() {
+		d.Order.sort(route.Gateways, call.Draw, q.view)
+	}
 	if word := rescue(call, number, c, route); word != "" && because != LoopGuard {
 		if other, why := q.passable(authority.Other()); why == "" {
 			d.Rescue, d.RescueBecause = other, word
-			d.RescueOrder.sort(other.Gateways, call.Draw, q.view)
+			if !d.Destinations.Of(other.Authority).IsURI() {
+				d.RescueOrder.sort(other.Gateways, call.Draw, q.view)
+			}
 		}
 		t.rescue(d, word)
 	}
@@ -265,6 +272,9 @@ func (q *question) returns() bool {
 	if q.claim.comes || q.number.PortingState().trait().rescue {
 		return true
 	}
+	if q.number.Destinations().Legacy.Number() != 0 {
+		return true // the line at the destination may forward to the public number
+	}
 	route := q.view.Route(q.number.route(Legacy), Legacy)
 	return route != nil && route.Target == PSTNSameTN
 }
@@ -277,12 +287,41 @@ func (q *question) passable(authority RoutingAuthority) (*Route, Because) {
 		return nil, NoRoute
 	case route.Authority != authority:
 		return nil, WrongRoute
+	}
+	if q.number.said.hasDestination() || route.SharedGateway {
+		both := q.number.Destinations()
+		if why := q.checkDestination(route, both); why != "" {
+			return nil, why
+		}
+		if both.Of(authority) != "" {
+			return route, ""
+		}
+	}
+	switch {
 	case authority == Legacy && route.Target == PSTNSameTN && q.claim.comes:
 		return nil, PSTNComesBack
 	case len(route.Gateways) == 0 && route.Builtin == "":
 		return nil, NoRoute
 	}
 	return route, ""
+}
+
+// checkDestination repeats the check made when the record was written: the configuration
+// and other records may have changed since.
+func (q *question) checkDestination(route *Route, both Destinations) Because {
+	view := q.view
+	err := route.CheckDestination(q.number.PublicNumber(), both, func(n PublicNumber) Destinations {
+		other, _ := view.Brief(n)
+		return other.Destinations()
+	})
+	q.t.destination(route, both.Of(route.Authority), err)
+	switch {
+	case errors.Is(err, ErrDestinationLoop):
+		return DestinationLoop
+	case err != nil:
+		return DestinationRefused
+	}
+	return ""
 }
 
 // rescue is the exception under which the other side may take the call when

@@ -76,6 +76,7 @@ var reasons = map[Because]string{
 	OverrideBlock: "refuse blocked", OverrideForceLegacy: "route", OverrideForceSpeakOps: "route",
 	TestOverride: "route", LoopGuard: "route|refuse loop", PSAP: "route",
 	NoRoute: "refuse retry_elsewhere", WrongRoute: "refuse retry_elsewhere", PSTNComesBack: "refuse loop",
+	DestinationRefused: "refuse retry_elsewhere", DestinationLoop: "refuse loop",
 }
 
 // TestEveryReasonIsTold holds the constants of because.go against the list above

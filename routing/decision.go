@@ -75,6 +75,9 @@ type Decision struct {
 	Rescue        *Route
 	RescueOrder   Order
 	RescueBecause Because
+
+	// Destinations are those of the record, for Route and for Rescue.
+	Destinations Destinations
 }
 
 // RouteTo carries the call on route, its gateways tried in order.
@@ -87,6 +90,14 @@ func RouteTo(route *Route, order Order, because Because) (d Decision) {
 // routeTo makes a zero Decision one that routes; the order is left to the caller.
 func (d *Decision) routeTo(route *Route, because Because) {
 	d.Kind, d.Authority, d.Route, d.Because = KindRoute, route.Authority, route, because
+}
+
+// Destination returns the destination that Route sends the call to, if there is one.
+func (d *Decision) Destination() Destination {
+	if d.Route == nil || d.Route.Builtin != "" {
+		return ""
+	}
+	return d.Destinations.Of(d.Authority)
 }
 
 // Refuse answers the call with an intent other than IntentNone.

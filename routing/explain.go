@@ -1,6 +1,7 @@
 package routing
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -181,6 +182,16 @@ func (t *trace) route(id RouteID, a RoutingAuthority, r *Route, why Because) {
 	t.say("route", "%s is %s", name, r.ID)
 }
 
+func (t *trace) destination(r *Route, d Destination, err error) {
+	switch {
+	case t == nil:
+	case err != nil:
+		t.say("destination", "%s_destination %s %s", r.Authority, orElse(string(d), "(none)"), err)
+	case d != "":
+		t.say("destination", "%s_destination %s is allowed on route %s", r.Authority, d, r.ID)
+	}
+}
+
 func (t *trace) rescue(d *Decision, word Because) {
 	if t == nil {
 		return
@@ -204,7 +215,10 @@ func (d Decision) String() string {
 	s.WriteString(d.Kind.String())
 	switch d.Kind {
 	case KindRoute:
-		fmt.Fprintf(&s, " %s via=%s", d.Authority, d.Route.names(d.Order))
+		fmt.Fprintf(&s, " %s via=%s", d.Authority, cmp.Or(d.Route.names(d.Order), "-"))
+		if to := d.Destination(); to != "" {
+			fmt.Fprintf(&s, " destination=%s", to)
+		}
 	case KindRefuse:
 		fmt.Fprintf(&s, " %s", d.Intent)
 	case KindHold:

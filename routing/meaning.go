@@ -40,4 +40,6 @@ var meanings = map[Because]string{
 	NoRoute:               "its holder has no route",
 	WrongRoute:            "its route belongs to the other side",
 	PSTNComesBack:         "the network would bring it back to us",
+	DestinationRefused:    "its route does not allow its destination",
+	DestinationLoop:       "its destination leads back to it",
 }

@@ -54,6 +54,8 @@ type Number struct {
 	SpeakOpsRoute          RouteID
 	Override               Override
 	Revision               uint64 // microseconds of store time, growing with every write
+	LegacyDestination      Destination
+	SpeakOpsDestination    Destination
 }
 
 // Override is an operator's word above the record: always with a reason, an

@@ -101,4 +101,6 @@ var otherwise = map[Because]string{
 	NoRoute:               "a route for the side that holds the number, under routes or defaults",
 	WrongRoute:            "a record that names a route of the side that holds the number",
 	PSTNComesBack:         "a legacy route whose target is not pstn_same_tn: the network brings the number back here",
+	DestinationRefused:    "another destination in the record, or an entry for it in the route's destinations.allow",
+	DestinationLoop:       "a destination that does not lead back to the number",
 }

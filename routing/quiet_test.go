@@ -17,7 +17,8 @@ var quiet = map[string]bool{
 	"bytes": true, "cmp": true, "errors": true, "fmt": true, "math": true, "strconv": true, "strings": true, "unicode": true,
 	"sync": true, "sync/atomic": true, "time": true, "unique": true,
 	"unsafe": true, "golang.org/x/sys/unix": true, "runtime": true, // for where large tables lie and how long, see pages_linux.go
-	"github.com/speakops/sipedge/routing/e164": true,
+	"encoding/binary": true, "math/bits": true, "net/netip": true, "regexp": true, "slices": true,
+	"github.com/speakops/sipedge/routing/e164": true, "github.com/speakops/sipedge/routing/internal/tariff": true,
 }
 
 var clocks = map[string]bool{
@@ -25,7 +26,7 @@ var clocks = map[string]bool{
 }
 
 func TestRoutingIsQuiet(t *testing.T) {
-	for _, dir := range []string{".", "e164"} {
+	for _, dir := range []string{".", "e164", "internal/tariff"} {
 		files, err := filepath.Glob(filepath.Join(dir, "*.go"))
 		if err != nil || len(files) == 0 {
 			t.Fatal(dir, err)

@@ -19,6 +19,9 @@ func say(shared, customer uint32) said { return said(shared) | said(customer)<<3
 func (s said) shared() uint32   { return uint32(s) }
 func (s said) customer() uint32 { return uint32(s >> 32) }
 
+// hasDestination reports whether the upper half refers to the arena instead of a customer.
+func (s said) hasDestination() bool { return s.customer()&inArena != 0 }
+
 func (r record) dead() bool { return r.said.shared() == 0 }
 
 // common is what is said about thousands of neighbours alike.
@@ -43,9 +46,15 @@ type Entry struct {
 	Revision     uint64
 	Shared       Shared // the zero Shared: the number was deleted at that revision
 	Customer     CustomerID
+	Destinations Destinations
 }
 
-// Shared is everything about a Number except its key, revision and customer.
+// Entry converts n to an Entry.
+func (n *Number) Entry() Entry {
+	return Entry{n.PublicNumber, n.Revision, Share(*n), n.CustomerAssignment, n.Destinations()}
+}
+
+// Shared is everything about a Number except its key, revision, customer and destinations.
 // Equal contents make equal values.
 type Shared struct{ of unique.Handle[common] }
 
@@ -109,6 +118,7 @@ func (e Entry) Number() (n Number) {
 	n.OriginalAssignee, n.CurrentServingProvider, n.LosingProvider = c.original, c.serving, c.losing
 	n.UnderlyingCarrier, n.LRN = c.carrier, c.lrn
 	n.LegacyRoute, n.SpeakOpsRoute = c.legacy, c.speakops
+	n.LegacyDestination, n.SpeakOpsDestination = e.Destinations.Legacy, e.Destinations.SpeakOps
 	if c.override != (unique.Handle[Override]{}) {
 		n.Override = c.override.Value()
 	}

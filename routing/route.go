@@ -19,6 +19,11 @@ type Route struct {
 	Builtin   string // "testline", or "" for gateways
 	Gateways  []Gateway
 	Rescue    bool // when every gateway fails, the other authority may be asked where the port allows it
+
+	Destinations DestinationPolicy
+	// SharedGateway is set on a legacy route that has a gateway in common with a speakops
+	// route. Only the destinations then tell the two sides apart.
+	SharedGateway bool
 }
 
 // Gateway is one next hop. Index is its place in the edge-wide list of

@@ -205,6 +205,8 @@ func (s *story) number(f []string) error {
 			n.LosingProvider = ProviderID(v)
 		case "customer_assignment":
 			n.CustomerAssignment = CustomerID(v)
+		case "legacy_destination":
+			n.LegacyDestination = Destination(v)
 		case "legacy_route":
 			n.LegacyRoute = RouteID(v)
 		case "speakops_route":
@@ -342,6 +344,8 @@ func (s *story) route(f []string) error {
 		switch key {
 		case "target":
 			r.Target, err = ParseLegacyTarget(v)
+		case "allow":
+			err = r.Destinations.Allow(v)
 		case "builtin":
 			r.Builtin = v
 		case "rescue":

@@ -11,7 +11,7 @@ import (
 // whatever the order of arrival, the highest revision of a number is what
 // stays. The zero Table is empty and ready. A number takes 40 to 55 bytes, outside of
 // the heap when there are many (GOMEMLIMIT does not see those), and each customer
-// about 40 more.
+// about 40 more. A record with a destination adds the length of its customer and destinations.
 type Table struct {
 	terms  atomic.Pointer[terms]
 	shards [shards]shard
@@ -80,7 +80,7 @@ func (t *Table) Ahead(n PublicNumber) {
 // Put believes n from now on, unless something of the same or a later revision
 // was seen already; then it answers false and changes nothing.
 func (t *Table) Put(n Number) bool {
-	return t.Enter(Entry{n.PublicNumber, n.Revision, Share(n), n.CustomerAssignment})
+	return t.Enter(n.Entry())
 }
 
 // Delete forgets n, under the same condition as Put. The revision stays behind
@@ -107,7 +107,7 @@ func (t *Table) Replace(e Entry) (live uint64, ok bool) {
 	defer s.mu.Unlock()
 	dir := s.dir.Load()
 	old, had := dir.find(hash, e.PublicNumber)
-	if had && old.revision >= e.Revision {
+	if had && old.revision >= e.Revision && !correctsDestinations(&e, old, dir.terms) {
 		return 0, false
 	}
 	if dir == nil {
@@ -130,6 +130,12 @@ func (t *Table) Replace(e Entry) (live uint64, ok bool) {
 		live = old.revision
 	}
 	return live, true
+}
+
+// correctsDestinations reports whether e is the record old with other destinations. Releases
+// without destinations omit them from snapshots and change streams, at the same revision.
+func correctsDestinations(e *Entry, old record, in *terms) bool {
+	return old.revision == e.Revision && !old.dead() && !e.Shared.Deleted() && in.unpack(e.PublicNumber, old).Destinations != e.Destinations
 }
 
 func liveness(r record) int64 {

@@ -15,6 +15,7 @@ func fullNumber(n PublicNumber, revision uint64) Number {
 		OriginalAssignee: "west", CurrentServingProvider: "north", LosingProvider: "north", UnderlyingCarrier: "fibre",
 		CustomerAssignment: "acme", LRN: "+12025550000", LegacyRoute: "l", SpeakOpsRoute: "s",
 		Override: Override{Block, noon, noon.Add(time.Hour), "fraud", "anna"}, Revision: revision,
+		LegacyDestination: "+12025550177", SpeakOpsDestination: "sip:200@pbx.example",
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 type terms struct {
 	shared    list[Shared]
 	customers list[CustomerID]
+	arena     arena
 
 	replaced atomic.Int64 // records since the last settling, each of which may have left terms behind
 	behind   atomic.Int64 // shards still to be looked at: they may use older terms
@@ -31,7 +32,9 @@ func newTerms() *terms {
 	return t
 }
 
-func (t *terms) size() int64 { return t.shared.size.Load() + t.customers.size.Load() }
+func (t *terms) size() int64 {
+	return t.shared.size.Load() + t.customers.size.Load() + t.arena.count.Load()
+}
 
 // settle sets how much may be said by nobody before the shards move on: often
 // enough to bound it, and seldom enough to cost little.
@@ -59,14 +62,22 @@ func (t *terms) pack(e *Entry) record {
 		t.sharedAt[e.Shared] = at
 	}
 	customer := uint32(0)
-	if e.Customer != "" {
+	if e.Destinations != (Destinations{}) {
+		customer = t.arena.add(e)
+	} else if e.Customer != "" {
 		customer = t.names.index(&t.customers, e.Customer)
 	}
 	return record{e.Revision, say(at, customer), e.label()}
 }
 
 func (t *terms) unpack(n PublicNumber, r record) Entry {
-	return Entry{n, r.revision, t.shared.at(r.said.shared()), t.customers.at(r.said.customer())}
+	e := Entry{PublicNumber: n, Revision: r.revision, Shared: t.shared.at(r.said.shared())}
+	if r.said.hasDestination() {
+		e.Customer, e.Destinations = t.arena.at(r.said.customer())
+	} else {
+		e.Customer = t.customers.at(r.said.customer())
+	}
+	return e
 }
 
 // list grows at its end while others read, a page at a time. An index is handed

@@ -6,16 +6,18 @@ package formats
 
 // Versions of what an edge stores. A higher one is a format that releases before it cannot read.
 const (
-	Numbers        = 1          // a snapshot of the table of numbers
-	Clock          = 1          // the store's clock, kept over a restart
-	Records        = 1          // decision records and call detail records
-	Backup         = 1          // what `cutoverctl backup` writes
-	CallJournal    = "sipedgJ1" // head of the file with calls that are up
-	CutoverJournal = "cutjrnl1" // head of the file with revisions of cutovers
-	Revision       = 2          // an entry of that file; version 2 holds changes to a large schedule, and a clean stop leaves none
-	Dialog         = 2          // an entry of the journal of calls; version 1 is still read
-	DialogMedia    = Dialog + 1 // the same with media
-	DialogCallKey  = Dialog + 2 // the same with the provider's key of the call
+	Numbers                 = 1          // a snapshot of the table of numbers
+	NumbersWithDestinations = 2          // the same with destinations; always written, so that version 1 is known to lack them
+	Clock                   = 1          // the store's clock, kept over a restart
+	Records                 = 1          // decision records and call detail records
+	Backup                  = 1          // what `cutoverctl backup` writes
+	CallJournal             = "sipedgJ1" // head of the file with calls that are up
+	CutoverJournal          = "cutjrnl1" // head of the file with revisions of cutovers
+	Revision                = 2          // an entry of that file; version 2 holds changes to a large schedule, and a clean stop leaves none
+	Dialog                  = 2          // an entry of the journal of calls; version 1 is still read
+	DialogMedia             = Dialog + 1 // the same with media
+	DialogCallKey           = Dialog + 2 // the same with the provider's key of the call
+	DialogEgress            = Dialog + 3 // the same with a destination, verstat or gateway credentials
 )
 
 // Format is one kind of file with its versions.
@@ -29,11 +31,11 @@ type Format struct {
 // OfEdge lists what an edge keeps in its data folder, and the backups that it takes in.
 func OfEdge() []Format {
 	return []Format{
-		one("number snapshots", "DATA_DIR/numbers/", Numbers),
+		{"number snapshots", "DATA_DIR/numbers/", [2]int{Numbers, NumbersWithDestinations}, [2]int{NumbersWithDestinations, NumbersWithDestinations}},
 		one("cutover journal", "DATA_DIR/cutover/", last(CutoverJournal)),
 		{"revisions in it", "DATA_DIR/cutover/", [2]int{1, Revision}, [2]int{1, Revision}},
 		one("call journal", "DATA_DIR/journal/", last(CallJournal)),
-		{"calls in it", "DATA_DIR/journal/", [2]int{1, DialogCallKey}, [2]int{Dialog, DialogCallKey}},
+		{"calls in it", "DATA_DIR/journal/", [2]int{1, DialogEgress}, [2]int{Dialog, DialogEgress}},
 		one("store clock", "DATA_DIR/clock.json", Clock),
 		one("records of calls", "DATA_DIR/records/", Records),
 		OfBackup(),

@@ -26,11 +26,20 @@ const (
 	fieldCurrentServing   = "current_serving_provider"
 	fieldCustomer         = "customer_assignment"
 	fieldLRN              = "lrn"
+	fieldLegacyRoute      = "legacy_route"
+	fieldSpeakOpsRoute    = "speakops_route"
 	fieldOverride         = "override"
 	fieldOverrideFrom     = "override_from"
 	fieldOverrideUntil    = "override_until"
 	fieldOverrideReason   = "override_reason"
 	fieldOverrideAuthor   = "override_author"
+
+	fieldLegacyDestination   = "legacy_destination"
+	fieldSpeakOpsDestination = "speakops_destination"
+
+	// fieldLayout marks stream entries that include the record's destinations. Releases
+	// without destinations leave both out of their entries.
+	fieldLayout = "layout"
 )
 
 // maxValue bounds a value of a record, in bytes.
@@ -79,8 +88,8 @@ var vocabulary = []field{
 			return nil
 		},
 		func(n *routing.Number) string { return n.LRN }, trimmed},
-	text("legacy_route", func(n *routing.Number) *routing.RouteID { return &n.LegacyRoute }, trimmed),
-	text("speakops_route", func(n *routing.Number) *routing.RouteID { return &n.SpeakOpsRoute }, trimmed),
+	text(fieldLegacyRoute, func(n *routing.Number) *routing.RouteID { return &n.LegacyRoute }, trimmed),
+	text(fieldSpeakOpsRoute, func(n *routing.Number) *routing.RouteID { return &n.SpeakOpsRoute }, trimmed),
 	{fieldOverride, "force_legacy, force_speakops or block, with override_until, override_reason and override_author; or none",
 		func(n *routing.Number, s string) (err error) {
 			if s != "" {
@@ -98,6 +107,8 @@ var vocabulary = []field{
 	instant(fieldOverrideUntil, func(n *routing.Number) *time.Time { return &n.Override.Until }),
 	text(fieldOverrideReason, func(n *routing.Number) *string { return &n.Override.Reason }, trimmed),
 	text(fieldOverrideAuthor, func(n *routing.Number) *string { return &n.Override.Author }, trimmed),
+	destination(fieldLegacyDestination, func(n *routing.Number) *routing.Destination { return &n.LegacyDestination }),
+	destination(fieldSpeakOpsDestination, func(n *routing.Number) *routing.Destination { return &n.SpeakOpsDestination }),
 }
 
 // named finds a field by its word.
@@ -180,15 +191,15 @@ type stored struct {
 	number    routing.Number
 	tombstone bool
 	seq       uint64 // of a stream entry; 0 in a record
+	complete  bool   // a stream entry with fieldLayout
 }
 
 // entry is what the table takes.
 func (s *stored) entry() routing.Entry {
-	e := routing.Entry{PublicNumber: s.number.PublicNumber, Revision: s.number.Revision}
-	if !s.tombstone {
-		e.Shared, e.Customer = routing.Share(s.number), s.number.CustomerAssignment
+	if s.tombstone {
+		return routing.Entry{PublicNumber: s.number.PublicNumber, Revision: s.number.Revision}
 	}
-	return e
+	return s.number.Entry()
 }
 
 // readStored reads the fields of a record or an entry, given as name, value,
@@ -204,6 +215,8 @@ func readStored(pairs func(yield func(name, value string) bool)) (s stored, err 
 			s.number.Revision, err = strconv.ParseUint(value, 10, 63)
 		case fieldSeq:
 			s.seq, err = strconv.ParseUint(value, 10, 63)
+		case fieldLayout:
+			s.complete = true
 		case fieldTombstone:
 			s.tombstone = true
 		default:

@@ -55,13 +55,20 @@ func (s *Store) Import(ctx context.Context, rows []Row, o ImportOptions) (Summar
 		im.verb = "plan"
 	}
 	results := make([]rowResult, len(rows))
+	refused, err := s.checkDestinations(ctx, rows)
+	if err != nil {
+		return Summary{}, err
+	}
+	for i, err := range refused {
+		results[i] = rowResult{done: true, err: err}
+	}
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(o.Workers)
 	for from := 0; from < len(rows) && ctx.Err() == nil; from += importPage {
 		to := min(from+importPage, len(rows))
 		g.Go(func() error { return im.write(ctx, rows[from:to], results[from:to]) })
 	}
-	err := g.Wait()
+	err = g.Wait()
 	return summarise(rows, results), err
 }
 
@@ -108,6 +115,9 @@ func (im *importer) write(ctx context.Context, rows []Row, results []rowResult) 
 	cmds := make([]*redis.Cmd, len(rows))
 	_, _ = s.rdb.Pipelined(ctx, func(pipe redis.Pipeliner) error {
 		for i := range rows {
+			if results[i].done {
+				continue
+			}
 			changes[i] = rows[i].change(im.verb, im.opts.Operation)
 			changes[i].since = im.opts.Since
 			keys, args := s.call(changes[i])
@@ -116,6 +126,9 @@ func (im *importer) write(ctx context.Context, rows []Row, results []rowResult) 
 		return nil
 	}) // every command carries its own error
 	for i, cmd := range cmds {
+		if cmd == nil {
+			continue
+		}
 		text, err := cmd.Text()
 		if err != nil && redis.HasErrorPrefix(err, "NOSCRIPT") {
 			// The script cache was flushed, or another master took over, meanwhile.

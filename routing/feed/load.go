@@ -14,7 +14,7 @@ import (
 )
 
 // Thousands of neighbours say the same in the same bytes, all but their number,
-// revision and customer. A full load reads and checks those bytes once: a record
+// revision, customer and destinations. A full load reads and checks those bytes once: a record
 // whose like has been met costs no string, no map and no search for a field.
 
 // loader takes the records of one master into the table.
@@ -134,6 +134,16 @@ func (l *likes) entry(n routing.PublicNumber, r *resp) (e routing.Entry, ok bool
 			e.Customer = routing.CustomerID(value)
 			if printable(value) != nil {
 				return e, false
+			}
+		case fieldLegacyDestination, fieldSpeakOpsDestination:
+			d, err := parseDestination(value)
+			if err != nil {
+				return e, false
+			}
+			if name == fieldLegacyDestination {
+				e.Destinations.Legacy = d
+			} else {
+				e.Destinations.SpeakOps = d
 			}
 		default:
 			continue

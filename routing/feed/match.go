@@ -22,7 +22,7 @@ func ReadMatch(conditions []string) (Match, error) {
 		if !ok || f == nil {
 			return nil, fmt.Errorf("%.80q is no filter like porting_state=armed; fields are %s", c, columns())
 		}
-		if name == fieldLRN {
+		if isPhoneNumber(name, text) {
 			text = strictly(e164.Plan{}, text)
 		}
 		value, err := "", error(nil)

@@ -29,12 +29,21 @@ func pack(set []string) packed {
 // set is what was packed.
 func (p packed) set() []string {
 	set := make([]string, 0, 2*len(vocabulary))
+	for name, value := range p.all {
+		set = append(set, name, value)
+	}
+	return set
+}
+
+// all yields each field's name and value.
+func (p packed) all(yield func(name, value string) bool) {
 	for b := string(p); len(b) > 0; {
 		name := vocabulary[b[0]].name
 		length, read := binary.Uvarint([]byte(b[1:min(len(b), 1+binary.MaxVarintLen64)]))
 		b = b[1+read:]
-		set = append(set, name, b[:length])
+		if !yield(name, b[:length]) {
+			return
+		}
 		b = b[length:]
 	}
-	return set
 }

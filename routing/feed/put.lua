@@ -221,7 +221,8 @@ end
 local vocabulary = {'number_type', 'porting_state', 'routing_authority', 'original_assignee',
   'current_serving_provider', 'losing_provider', 'underlying_carrier', 'customer_assignment', 'lrn',
   'legacy_route', 'speakops_route',
-  'override', 'override_from', 'override_until', 'override_reason', 'override_author'}
+  'override', 'override_from', 'override_until', 'override_reason', 'override_author',
+  'legacy_destination', 'speakops_destination'}
 
 local set, drop, changed = {}, {}, not alive or verb == 'restore'
 for _, field in ipairs(vocabulary) do
@@ -261,5 +262,7 @@ if alive then
     end
   end
 end
+entry[#entry + 1] = 'layout' -- see fieldLayout
+entry[#entry + 1] = '2'
 commit(revision, true, entry)
 return answer(status, revision)

@@ -274,8 +274,10 @@ func (r *rowReader) add(line int, cells []cell) e164.Span {
 		case fieldRevision:
 			row.Expect = c.revision(fail)
 			continue
-		case fieldLRN:
-			c.value = strictly(r.plan, c.value)
+		case fieldLRN, fieldLegacyDestination, fieldSpeakOpsDestination:
+			if isPhoneNumber(c.name, c.value) {
+				c.value = strictly(r.plan, c.value)
+			}
 		case fieldNumberType:
 			var known bool
 			if c.value, known = r.numberType(line, c.value); !known {

@@ -1,6 +1,7 @@
 package feed
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -39,6 +40,7 @@ type StoreOptions struct {
 	AnswersFor   time.Duration // after the last write of the partition; default 1 h
 	TombstoneFor time.Duration // how long a deletion is remembered; default 30 days
 	OverrideLead time.Duration // how far ahead an override begins at the earliest; default 0: not checked
+	Routes       Routes        // whose policies destinations must pass; nil: only the default policy is known
 }
 
 // NewStore writes below prefix. A prefix that cannot be part of a key is an error.
@@ -132,6 +134,10 @@ func (s *Store) Put(ctx context.Context, operation string, n routing.Number, exp
 	}
 	if err := n.Override.Check(); err != nil {
 		return Result{}, &FieldError{fieldOverride, err.Error()}
+	}
+	refused, err := s.checkDestinations(ctx, []Row{{Number: n.PublicNumber, fields: pack(set)}})
+	if err = cmp.Or(err, refused[0]); err != nil {
+		return Result{}, err
 	}
 	return s.write(ctx, &change{verb: "put", number: n.PublicNumber, operation: operation, expect: expect, set: set, state: n.PortingState.String()})
 }

@@ -22,7 +22,8 @@
 //	H  magic, version, prefix of the store, taken at, fresh at, and for each
 //	   partition: incarnation, seq, position, known
 //	S  what neighbours share (routing.Shared), each in the order of its number, from 1
-//	R  records: number, revision, number of its Shared (0: a tombstone), customer
+//	R  records: number, revision, number of its Shared (0: a tombstone), customer,
+//	   and since version 2 the legacy and speakops destinations
 //	L  numbers that the store has lost
 //	E  how many records there were
 //
@@ -36,8 +37,11 @@ import (
 	"github.com/speakops/sipedge/configs/formats"
 )
 
-// Version of the layout. A file of another version is refused.
+// Version is the oldest layout that is read.
 const Version = formats.Numbers
+
+// currentVersion is the layout that is written, and the newest that is read.
+const currentVersion = formats.NumbersWithDestinations
 
 // Partitions is how many positions a head has.
 const Partitions = 64

@@ -69,6 +69,7 @@ type reader struct {
 	shared   []routing.Shared // by number; 0 is for tombstones
 	customer routing.CustomerID
 	count    uint64
+	version  uint64
 	yield    func(routing.Entry)
 }
 
@@ -82,11 +83,17 @@ func (r *reader) head(prefix string) (h Head, err error) {
 		return h, fmt.Errorf("it is no snapshot of numbers")
 	}
 	w := &words{b: rest}
-	if v := w.uint(); v != Version && !w.bad {
-		return h, fmt.Errorf("it is of version %d, and this edge reads version %d; it was written by another release", v, Version)
+	if r.version = w.uint(); (r.version < Version || r.version > currentVersion) && !w.bad {
+		return h, fmt.Errorf("it is of version %d, and this edge reads versions %d to %d; it was written by another release", r.version, Version, currentVersion)
 	}
 	if h, err = readHead(w); err != nil {
 		return h, err
+	}
+	if r.version == Version {
+		// Its writer ignored any destinations that Redis already had. Only a scan finds them.
+		for i := range h.Positions {
+			h.Positions[i].Known = false
+		}
 	}
 	if h.Prefix != prefix {
 		return h, fmt.Errorf("it holds the numbers of another store: redis prefix %.64q, not %.64q", h.Prefix, prefix)
@@ -109,7 +116,10 @@ func (r *reader) records(w *words) error {
 	for w.more() {
 		e := routing.Entry{PublicNumber: w.number(), Revision: w.uint()}
 		at, customer := w.uint(), w.bytes()
-		if w.bad || at >= uint64(len(r.shared)) || at == 0 && len(customer) > 0 {
+		if r.version > Version {
+			e.Destinations = routing.Destinations{Legacy: routing.Destination(w.text()), SpeakOps: routing.Destination(w.text())}
+		}
+		if w.bad || at >= uint64(len(r.shared)) || at == 0 && (len(customer) > 0 || e.Destinations != routing.Destinations{}) {
 			return wrong(kindRecords)
 		}
 		r.count++

@@ -10,7 +10,7 @@ import (
 
 func appendHead(b []byte, h *Head) []byte {
 	b = append(b, magic...)
-	b = binary.AppendUvarint(b, Version)
+	b = binary.AppendUvarint(b, currentVersion)
 	b = appendText(b, h.Prefix)
 	b = appendTime(b, h.Taken)
 	b = appendTime(b, h.Fresh)

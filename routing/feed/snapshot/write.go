@@ -62,7 +62,7 @@ func (w *writer) record(e *routing.Entry) error {
 	b := binary.AppendUvarint(w.records, uint64(e.PublicNumber))
 	b = binary.AppendUvarint(b, e.Revision)
 	b = binary.AppendUvarint(b, at)
-	w.records = appendText(b, e.Customer)
+	w.records = appendText(appendText(appendText(b, e.Customer), e.Destinations.Legacy), e.Destinations.SpeakOps)
 	w.count++
 	if len(e.Customer) > maxText {
 		return fmt.Errorf("%s: customer_assignment has %d bytes; at most %d fit into a snapshot", e.PublicNumber, len(e.Customer), maxText)
