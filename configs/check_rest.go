@@ -63,6 +63,7 @@ func (c *checker) clientTLS(path string, t ClientTLS) {
 
 func (c *checker) egress(path string, e Egress, hop Hop) {
 	c.enum(under(path, "number_format"), e.NumberFormat, "e164", "digits", "national")
+	c.addressing(path, e)
 	for _, name := range slices.Sorted(maps.Keys(e.HeadersAdd)) {
 		value := e.HeadersAdd[name]
 		p := under(under(path, "headers_add"), name)

@@ -49,7 +49,7 @@ func (c *checker) route(path string, r *Route) {
 	if r.Line != "" {
 		c.mistake(under(path, "line"), "only a builtin route has a line", "add builtin: testline, or remove it")
 	}
-	if len(r.Gateways) == 0 {
+	if uris := c.destinations(path, r); len(r.Gateways) == 0 && !uris {
 		c.mistake(under(path, "gateways"), "no gateway", "add one, such as { id: lg1, uri: \"sip:192.0.2.20:5060\" }")
 	}
 	for i := range r.Gateways {
@@ -70,6 +70,9 @@ func (c *checker) builtin(path string, r *Route) {
 	}
 	if c.given(under(path, "rescue")) {
 		c.mistake(under(path, "rescue"), "a builtin route has no gateways that could fail", "remove it")
+	}
+	if key := under(path, "destinations"); c.given(key) {
+		c.mistake(key, "a builtin route calls no destination", "remove it")
 	}
 	if len(r.Gateways) > 0 {
 		c.mistake(under(path, "gateways"), "a builtin route answers itself", "remove the gateways or the builtin")
@@ -145,17 +148,25 @@ func (c *checker) gateway(path string, g *Gateway, l *Listener) {
 	c.id(under(path, "id"), g.ID)
 	c.between(under(path, "priority"), g.Priority, 0, 65535)
 	c.between(under(path, "weight"), g.Weight, 0, 65535)
+	c.platform(path, g)
+	c.gatewayAuth(under(path, "auth"), g.Auth)
 	uri := under(path, "uri")
+	if g.URI == DestinationURI {
+		c.egress(under(path, "egress"), g.Egress, Hop{})
+		return
+	}
 	if g.URI == "" {
 		c.mistake(uri, "is missing", `write uri: "sip:192.0.2.20:5060;transport=udp"`)
 		return
 	}
-	hop, err := ParseHop(g.URI)
+	user, server := g.SplitURI()
+	hop, err := ParseHop(server)
 	if err != nil {
 		problem, remedy, _ := strings.Cut(err.Error(), "; ")
 		c.mistake(uri, c.show(uri, g.URI)+" "+problem, remedy)
 		return
 	}
+	c.userTemplate(uri, user)
 	c.reachable(uri, hop, l)
 	c.egress(under(path, "egress"), g.Egress, hop)
 }
@@ -192,21 +203,21 @@ func (c *checker) ownListener(hop Hop) string {
 }
 
 // bothSides finds a next hop that serves legacy and speakops alike: a call for
-// one authority would be carried by the other.
+// one authority would be carried by the other. A legacy route that dials destinations may
+// share one; routing.Route.SharedGateway then makes each record tell the sides apart.
 func (c *checker) bothSides() {
 	type owner struct{ authority, path string }
-	seen := map[Hop]owner{}
+	seen := map[gatewayAddress]owner{}
 	for i, r := range c.edge.Routes {
 		for j, g := range r.Gateways {
-			hop, err := ParseHop(g.URI)
-			if err != nil {
+			hop, ok := g.address()
+			if !ok || r.Target == "shadow_did" || r.Target == "rn_pinned" {
 				continue
 			}
-			hop.Transport, hop.Port, hop.Secure = "", hop.PortOrDefault(), false
 			path := at(under(at("routes", i), "gateways"), j)
 			if first, ok := seen[hop]; ok && first.authority != r.Authority {
 				c.mistake(under(path, "uri"), fmt.Sprintf("is also a gateway of %s (line %d), but this route is %s: one call could reach the wrong side", first.authority, c.lineOf(first.path), r.Authority),
-					"give each authority its own gateways")
+					"give each side its own gateways or its own user part, or give the legacy route target: shadow_did")
 				continue
 			}
 			seen[hop] = owner{r.Authority, path}

@@ -62,7 +62,7 @@ func defaultRoute() Route {
 }
 
 func defaultGateway() Gateway {
-	return Gateway{Priority: 1, Weight: 1, Egress: Egress{NumberFormat: "e164", SRTP: "passthrough"}}
+	return Gateway{Priority: 1, Weight: 1, Egress: Egress{NumberFormat: "e164", ForwardingHeader: "diversion", SRTP: "passthrough"}}
 }
 
 // prefill gives a new list element its defaults before its keys are read.
@@ -75,7 +75,7 @@ func (d *decoder) prefill(n *yaml.Node, v reflect.Value) {
 	case *Route:
 		*p = defaultRoute()
 	case *Gateway:
-		*p = defaultGateway()
+		*p = presetGateway(scalarAt(n, "platform"))
 	case *Profile:
 		*p = baseOf(scalarAt(n, "name"), scalarAt(n, "base"))
 	}
@@ -102,6 +102,11 @@ func (e *Edge) complete() {
 	for i := range e.SIP.Listen {
 		if l := &e.SIP.Listen[i]; l.Advertise == "" && l.Address.IsValid() {
 			l.Advertise = l.Address.String()
+		}
+	}
+	for _, r := range e.Routes {
+		for i := range r.Gateways {
+			r.Gateways[i].applyPlatform()
 		}
 	}
 	for i := range e.Trunks {

@@ -69,7 +69,7 @@ trunks:                               # who may send us calls, and how their pro
     hide: true                        # hide what lies behind the edge; needs media: anchor
     session_timer: transparent        # transparent, insert
     trust:                            # what of its claims is believed; all false by default
-      identity: true                  # P-Asserted-Identity, Diversion, History-Info, Identity
+      identity: true                  # P-Asserted-Identity, Diversion, History-Info; Identity passes regardless
       routing_number: false           # rn, npdi, cic
       test_override: false            # X-SpeakOps-Route: legacy or speakops
       psap_callback: true             # emergency call-backs pass limits and blocks
@@ -99,6 +99,7 @@ profiles:                             # shipped ones changed field by field, and
     retries_on: [ 404, 408, 500, 503 ]   # after these it tries its next route
     late_2xx: ack_bye                 # a second answer: forward, ack_bye
     merge_key: X-Wholesale-Call       # equal in two deliveries of one call
+    forwarding_token: X-Wholesale-Token   # passed on when a call is forwarded to a destination number; default: none
     sources: [ "192.0.2.64/28" ]      # what provider:wholesale-c stands for, and the day on which the carrier's own page
     sources_as_of: "2026-03-01"       # said so
     headers:
@@ -139,6 +140,23 @@ routes:                               # where an authority's calls go
     # rescue: { cps: 5, burst: 10, on: [ 404, 410, 604 ] }   # default: none. When every gateway answers so while the number is
                                       # about to be ported (the old provider let go too soon), at most so many calls go to SpeakOps
     probe: { method: OPTIONS, every: 10s, fall: 3, rise: 2 }   # method: none turns it off; every second around a cutover
+  - id: legacy-pstn                   # dials each record's legacy_destination through a carrier
+    authority: legacy
+    target: shadow_did
+    # The networks, domains and number prefixes that records may name as destinations.
+    # Default: no SIP URIs, and only non-premium numbers in the public number's country.
+    destinations: { allow: [ "+1202", "+1415", 198.51.100.128/25, pbx.example.com ] }
+    gateways:
+      - id: carrier
+        platform: twilio-termination  # a preset for uri and egress; default: none
+        # The user part is optional. It and headers_add may use {number}, {destination}, {caller} and {customer}.
+        uri: "sip:{destination}@example.pstn.twilio.com;transport=tls;user=phone"
+        auth: { username: edge, password: "file:/etc/sipedge/carrier.password" }   # answers 401 and 407; default: none
+        egress:
+          to_uri: request_uri         # or a URI such as "sip:{number}@example.com"; default: as received
+          from_host: edge.example.com # default: as received
+          forwarding_header: diversion   # names the public number on forwarded calls: diversion, history_info, both, none
+      - { id: customer-pbx, uri: "{destination}" }   # auth and egress for SIP URI destinations; default: those of the first gateway
   - id: speakops-main
     authority: speakops
     gateways: [ { id: so1, uri: "sip:10.20.0.5:5060;transport=tcp", egress: { trusted: true } } ]   # hears withheld numbers; default false

@@ -31,7 +31,8 @@ func newHost(t *testing.T) host {
 			"/token.key": strings.Repeat("k", 32), "/short.key": "hunter2", "/sentinel.password": "hunter2\n", "/webhook.secret": "hunter2\n",
 			"/date.txt": "Subject: {{.Date}}\n\n{{.Numbers}}\n", "/letter.txt": "Hello {{.Nmae}}",
 			"/etc/sipedge/token.key": strings.Repeat("ab", 32) + "\n", "/etc/sipedge/tls.crt": cert, "/etc/sipedge/tls.key": key,
-			"/etc/sipedge/trunks-ca.crt": cert, "/etc/sipedge/legacy-ca.crt": cert, "/etc/sipedge/redis-writer.password": "hunter2\n",
+			"/etc/sipedge/carrier.password": "hunter2\n",
+			"/etc/sipedge/trunks-ca.crt":    cert, "/etc/sipedge/legacy-ca.crt": cert, "/etc/sipedge/redis-writer.password": "hunter2\n",
 		},
 	}
 }

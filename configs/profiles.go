@@ -151,7 +151,7 @@ func (e *Edge) CompileProfiles() (map[string]*profile.Profile, error) {
 
 func compileProfile(p Profile) (*profile.Profile, []profile.Fault) {
 	s := profile.Spec{
-		Name: p.Name, KeepFinals: p.Translate == "keep", RetriesOn: p.RetriesOn, MergeKey: p.MergeKey,
+		Name: p.Name, KeepFinals: p.Translate == "keep", RetriesOn: p.RetriesOn, MergeKey: p.MergeKey, ForwardingToken: p.ForwardingToken,
 		StripUntrusted: p.Headers.StripUntrusted, StripTrusted: p.Headers.StripTrusted,
 		StripGateway: p.Headers.StripGateway, StripUpstream: p.Headers.StripUpstream, PassByeRefer: p.Headers.PassByeRefer,
 		Answers: map[profile.Outcome]profile.Answer{},
@@ -223,6 +223,9 @@ func (c *checker) profile(path string, p Profile) {
 	}
 	if p.MergeKey != "" && !headerForm.MatchString(p.MergeKey) {
 		c.mistake(under(path, "merge_key"), c.show(under(path, "merge_key"), p.MergeKey)+" is not a header name", "write a name such as X-Call-Key")
+	}
+	if p.ForwardingToken != "" {
+		c.header(under(path, "forwarding_token"), p.ForwardingToken, false)
 	}
 	for _, strip := range []struct {
 		leaf  string

@@ -135,6 +135,7 @@ type Route struct {
 	FailoverAfterProgress string        `yaml:"failover_after_progress"` // "" or announcement
 	Rescue                Rescue        `yaml:"rescue"`
 	Probe                 Probe         `yaml:"probe"`
+	Destinations          Destinations  `yaml:"destinations"`
 }
 
 // Rescue lets calls go to the other authority's route when every gateway of
@@ -167,6 +168,9 @@ type Gateway struct {
 	Priority int    `yaml:"priority"`
 	Weight   int    `yaml:"weight"`
 	Egress   Egress `yaml:"egress"`
+
+	Platform string       `yaml:"platform"` // a preset for uri and egress
+	Auth     *GatewayAuth `yaml:"auth"`     // nil: challenges are not answered
 }
 
 // Egress shapes what a gateway is sent.
@@ -177,6 +181,10 @@ type Egress struct {
 	TLS          ClientTLS         `yaml:"tls"`
 	Trace        bool              `yaml:"trace"`   // INVITEs carry a traceparent (W3C Trace Context)
 	Trusted      bool              `yaml:"trusted"` // it hears the number of callers who withhold it (RFC 3325)
+
+	ToURI            string `yaml:"to_uri"`            // request_uri or a URI template; default: as received
+	FromHost         string `yaml:"from_host"`         // default: as received
+	ForwardingHeader string `yaml:"forwarding_header"` // on calls to a destination number: diversion (default), history_info, both, none
 
 	SRTP          string `yaml:"srtp"`           // passthrough (default), required, never
 	AsymmetricRTP bool   `yaml:"asymmetric_rtp"` // send RTP to the address and port in its SDP, not to the source of its RTP

@@ -143,18 +143,19 @@ type Records struct {
 // Profile is how a provider speaks, as it is written in YAML. The shipped ones
 // lie in profiles/; an edge's own section changes them field by field.
 type Profile struct {
-	Name         string             `yaml:"name"`
-	Base         string             `yaml:"base"`          // the profile this one starts from; generic when empty
-	Called       []string           `yaml:"called"`        // where the called number is: request_uri, to, p_called_party_id, diversion, p_preferred_identity; the first that names a number
-	NumberFormat string             `yaml:"number_format"` // how digits without + are read: any, digits (country code first)
-	Translate    string             `yaml:"translate"`     // a gateway's finals: keep, outcomes
-	RetriesOn    []int              `yaml:"retries_on"`    // finals after which this upstream tries another route
-	Late2xx      string             `yaml:"late_2xx"`      // from another gateway than the first: forward, ack_bye
-	MergeKey     string             `yaml:"merge_key"`     // header that is equal in two deliveries of one call; "" for none
-	Sources      []Source           `yaml:"sources"`       // all addresses that this provider calls from; a trunk has them by provider:NAME
-	SourcesAsOf  string             `yaml:"sources_as_of"` // the day on which the provider's own page listed them
-	Headers      HeaderPolicy       `yaml:"headers"`
-	Outcomes     map[string]Outcome `yaml:"outcomes"` // by the names of profile.Outcome
+	Name            string             `yaml:"name"`
+	Base            string             `yaml:"base"`             // the profile this one starts from; generic when empty
+	Called          []string           `yaml:"called"`           // where the called number is: request_uri, to, p_called_party_id, diversion, p_preferred_identity; the first that names a number
+	NumberFormat    string             `yaml:"number_format"`    // how digits without + are read: any, digits (country code first)
+	Translate       string             `yaml:"translate"`        // a gateway's finals: keep, outcomes
+	RetriesOn       []int              `yaml:"retries_on"`       // finals after which this upstream tries another route
+	Late2xx         string             `yaml:"late_2xx"`         // from another gateway than the first: forward, ack_bye
+	MergeKey        string             `yaml:"merge_key"`        // header that is equal in two deliveries of one call; "" for none
+	ForwardingToken string             `yaml:"forwarding_token"` // header that lets a forwarded call keep its caller ID; "" for none
+	Sources         []Source           `yaml:"sources"`          // all addresses that this provider calls from; a trunk has them by provider:NAME
+	SourcesAsOf     string             `yaml:"sources_as_of"`    // the day on which the provider's own page listed them
+	Headers         HeaderPolicy       `yaml:"headers"`
+	Outcomes        map[string]Outcome `yaml:"outcomes"` // by the names of profile.Outcome
 }
 
 // HeaderPolicy lists headers that do not pass; a * at the end matches a prefix.

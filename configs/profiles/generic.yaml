@@ -24,8 +24,10 @@ merge_key: ""
 
 headers:
   # What an untrusted sender claims about identity and history goes no further
-  # (RFC 3325 section 5), and its private headers say nothing to us.
-  strip_untrusted: [ P-Asserted-Identity, P-Preferred-Identity, Remote-Party-ID, Identity, Diversion,
+  # (RFC 3325 section 5), and its private headers say nothing to us. Identity
+  # carries its own signature, and an intermediate provider must pass it on
+  # unaltered (47 CFR 64.6302).
+  strip_untrusted: [ P-Asserted-Identity, P-Preferred-Identity, Remote-Party-ID, Diversion,
                      History-Info, P-Charge-Info, P-Charging-Vector, P-Charging-Function-Addresses,
                      P-Access-Network-Info, P-Visited-Network-ID, P-Called-Party-ID, P-User-Database, "X-*" ]
   # Providers' own headers are believed only on that provider's trunk.

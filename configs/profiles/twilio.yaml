@@ -15,6 +15,7 @@ translate: outcomes
 retries_on: [ 408, 500, 502, 503, 504 ]
 late_2xx: ack_bye
 merge_key: X-Twilio-CallSid
+forwarding_token: X-Twilio-CallToken
 # Virginia, Oregon, Ireland, Frankfurt, Tokyo, Singapore, Sydney, Sao Paulo: calls may come from any of them
 # (https://www.twilio.com/docs/sip-trunking/ip-addresses).
 sources: [ 54.172.60.0/30, 54.244.51.0/30, 54.171.127.192/30, 35.156.191.128/30,

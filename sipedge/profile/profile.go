@@ -30,13 +30,14 @@ const (
 
 // Spec is a profile as written; New compiles it.
 type Spec struct {
-	Name         string
-	Called       []Place // where the called number is, the first that names one
-	NumberFormat Format
-	KeepFinals   bool  // a gateway's finals keep their codes, as far as the rules allow
-	RetriesOn    []int // finals after which this upstream tries another route, as far as known
-	Late         Late
-	MergeKey     string // header that is equal in two deliveries of one call; "" for none
+	Name            string
+	Called          []Place // where the called number is, the first that names one
+	NumberFormat    Format
+	KeepFinals      bool  // a gateway's finals keep their codes, as far as the rules allow
+	RetriesOn       []int // finals after which this upstream tries another route, as far as known
+	Late            Late
+	MergeKey        string // header that is equal in two deliveries of one call; "" for none
+	ForwardingToken string // see Profile.ForwardingToken
 
 	// Names of headers that do not pass; a * at the end matches a prefix.
 	StripUntrusted []string // from requests of a trunk whose identity is not trusted
@@ -53,6 +54,8 @@ type Profile struct {
 	Name     string
 	Late     Late
 	MergeKey string
+	// ForwardingToken is the header that lets a forwarded call keep its caller ID, or "".
+	ForwardingToken string
 
 	called    []Place
 	format    Format
@@ -77,7 +80,7 @@ func New(s Spec) (*Profile, []Fault) {
 		return nil, faults
 	}
 	p := &Profile{
-		Name: s.Name, Late: s.Late, MergeKey: s.MergeKey,
+		Name: s.Name, Late: s.Late, MergeKey: s.MergeKey, ForwardingToken: s.ForwardingToken,
 		called: slices.Clone(s.Called), format: s.NumberFormat, keep: s.KeepFinals, retriesOn: slices.Clone(s.RetriesOn),
 	}
 	for o, a := range s.Answers {

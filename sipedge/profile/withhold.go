@@ -75,6 +75,9 @@ var (
 	personal = message.NewHeaderSet("Subject", "Call-Info", "Organization", "User-Agent", "Reply-To", "In-Reply-To")
 )
 
+// Withheld reports whether the sender asked to remain anonymous.
+func (s *Secret) Withheld() bool { return s.sender }
+
 // NamesSender says whether an address of the message's own dialog names a sender who wants
 // to stay unknown.
 func (s *Secret) NamesSender(address []byte) bool { return s.sender && !nobody(address) }

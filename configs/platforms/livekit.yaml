@@ -1,0 +1,9 @@
+# LiveKit SIP: uri: "sip:PROJECT.sip.livekit.cloud", or your own server.
+#
+# Documented: the inbound trunk is matched by the number in the To header. Source addresses
+# and digest credentials are optional. headers_to_attributes can map X- headers to
+# participant attributes.
+# Assumed: LiveKit Cloud accepts its own host in To.
+egress:
+  to_uri: request_uri
+  headers_add: { X-Customer: "{customer}" }
