@@ -1,11 +1,9 @@
 package sipedge
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/tls"
 	"fmt"
-	"maps"
 	"net/netip"
 	"os"
 	"slices"
@@ -24,7 +22,6 @@ import (
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
-	"github.com/speakops/sipedge/sipedge/observe/ladder"
 	"github.com/speakops/sipedge/sipedge/profile"
 	"github.com/speakops/sipedge/sipedge/testline"
 	"github.com/speakops/sipedge/sipedge/transport"
@@ -48,7 +45,8 @@ func (e *Edge) compile(c *configs.Edge, before *topology) (*topology, error) {
 		config:   c,
 		edgeHash: token.ID(c.Edge.ID), trunkByHash: map[uint32]*trunk{}, sources: new(bart.Table[[]*claim]),
 		routes: map[routing.RouteID]*route{}, routeByHash: map[uint32]*route{}, former: new(bart.Table[time.Time]),
-		maxDuration: c.Limits.MaxCallDuration, setup: c.Limits.SetupDeadline,
+		gatewayByHash: map[uint32]*gatewayPeer{},
+		maxDuration:   c.Limits.MaxCallDuration, setup: c.Limits.SetupDeadline,
 		maxInflight: c.Limits.Overload.MaxInflight, maxHeld: c.Clock.MaxHeld,
 		reinvite:    call.Rules{InDialog: true},
 		upstreamTLS: &transport.TLSTarget{Config: &tls.Config{MinVersion: tls.VersionTLS12}},
@@ -194,9 +192,14 @@ func keepRescues(before *topology, r configs.Route) *ratelimit.Bucket {
 }
 
 func (top *compiler) addRoutes(c *configs.Edge) (list []gateway.Gateway, err error) {
+	world, err := c.World()
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range c.Routes {
 		one := &route{
-			hash: token.ID(r.ID), listener: top.listenerByName(r.Listener), media: r.Media,
+			Route: *world.Routes[routing.RouteID(r.ID)],
+			hash:  token.ID(r.ID), listener: top.listenerByName(r.Listener), media: r.Media,
 			rules: call.Rules{
 				NoAnswer: r.NoAnswer, Progress: r.Progress, Ring: r.RingTimeout, Budget: r.FailoverBudget,
 				Setup: c.Limits.SetupDeadline, FailoverOn: call.NewCodes(r.FailoverOn...),
@@ -206,27 +209,20 @@ func (top *compiler) addRoutes(c *configs.Edge) (list []gateway.Gateway, err err
 		}
 		one.reaping = one.rules
 		one.reaping.ReapLate = true
-		one.ID, one.Builtin, one.Rescue = routing.RouteID(r.ID), r.Builtin, r.Rescue.CPS > 0
 		one.rescues = keepRescues(top.before, r)
-		if err := one.Authority.UnmarshalText([]byte(r.Authority)); err != nil {
-			return nil, fmt.Errorf("route %s: %w", r.ID, err)
-		}
-		if r.Target != "" {
-			if err := one.Target.UnmarshalText([]byte(r.Target)); err != nil {
-				return nil, fmt.Errorf("route %s: %w", r.ID, err)
-			}
-		}
 		if err := top.answering(one, r.Line); err != nil {
 			return nil, fmt.Errorf("route %s: %w", r.ID, err)
 		}
-		for _, g := range r.Gateways {
+		if err := top.addDestinations(one, r); err != nil {
+			return nil, fmt.Errorf("route %s: %w", r.ID, err)
+		}
+		for _, g := range r.Servers() {
 			h, described, err := top.hop(one, r, g, len(list))
 			if err != nil {
 				return nil, fmt.Errorf("route %s: gateway %s: %w", r.ID, g.ID, err)
 			}
 			list = append(list, described)
 			one.gateways = append(one.gateways, h)
-			one.Gateways = append(one.Gateways, routing.Gateway{ID: h.id, Index: h.index, Priority: g.Priority, Weight: g.Weight})
 			top.gateways = append(top.gateways, h)
 		}
 		top.routes[one.ID] = one
@@ -260,18 +256,13 @@ func (top *compiler) hop(r *route, rc configs.Route, g configs.Gateway, index in
 	if h.format, err = e164.ParseFormat(g.Egress.NumberFormat); err != nil {
 		return nil, gateway.Gateway{}, err
 	}
-	_, rest, _ := strings.Cut(g.URI, ":")
-	h.uri, h.trace, h.trusted = []byte(rest), g.Egress.Trace, g.Egress.Trusted
-	if q, err := locate.Parse(g.URI); err == nil { // Compile reports the error
+	_, server := g.SplitURI()
+	h.trace, h.trusted = g.Egress.Trace, g.Egress.Trusted
+	if q, err := locate.Parse(server); err == nil { // Compile reports the error
 		h.host = q.Host
 	}
 	h.srtp, h.asymmetric = g.Egress.SRTP, g.Egress.AsymmetricRTP
-	for _, name := range slices.Sorted(maps.Keys(g.Egress.HeadersAdd)) {
-		h.add = append(h.add, name+": "+g.Egress.HeadersAdd[name]+"\r\n"...)
-	}
-	shown := bytes.Clone(h.add)
-	ladder.Redact(shown)
-	h.secret = !bytes.Equal(shown, h.add)
+	top.compileEgress(h, &g)
 	if len(g.Egress.HeadersStrip) > 0 {
 		h.strip = map[manner]*message.HeaderSet{}
 		for _, t := range top.trunks {
@@ -282,7 +273,7 @@ func (top *compiler) hop(r *route, rc configs.Route, g configs.Gateway, index in
 		}
 	}
 	described := gateway.Gateway{
-		ID: g.ID, RouteID: rc.ID, Authority: rc.Authority, Index: index, URI: g.URI, Listener: rc.Listener,
+		ID: g.ID, RouteID: rc.ID, Authority: rc.Authority, Index: index, URI: server, Listener: rc.Listener,
 	}
 	if rc.Probe.Method != "" && !strings.EqualFold(rc.Probe.Method, "none") {
 		described.Probe = gateway.Probe{Every: rc.Probe.Every, Fall: rc.Probe.Fall, Rise: rc.Probe.Rise}

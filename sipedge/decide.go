@@ -7,6 +7,7 @@ import (
 
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/internal/origin"
 	"github.com/speakops/sipedge/sipedge/profile"
 )
 
@@ -107,6 +108,7 @@ func (inv *invite) record() {
 	inv.recorded = true
 	m, now := inv.request, inv.shard.ladder.at
 	inv.sipCallID, inv.branch, inv.callKey = m.CallID, m.Via.Branch, inv.trunk.Profile.MergeValue(m)
+	inv.verstat, inv.forwardedFrom = origin.Verstat(m), origin.ForwardedFrom(m, inv.asked.To, inv.trunk.Plan)
 	if inv.asked.To == 0 {
 		inv.dialled = m.Target.User
 	}
@@ -123,7 +125,12 @@ func (inv *invite) record() {
 }
 
 // useRoute sets the route that the call goes by.
-func (inv *invite) useRoute(r *route) { inv.route, inv.routeID = r, r.ID }
+func (inv *invite) useRoute(r *route) {
+	inv.route, inv.routeID, inv.destination = r, r.ID, ""
+	if r.line == nil {
+		inv.destination = inv.decision.Destinations.Of(r.Authority)
+	}
+}
 
 // releaseHold ends a hold.
 func (inv *invite) releaseHold() {
@@ -144,16 +151,22 @@ func (inv *invite) listTargets(now call.Instant) call.Event {
 		return s.testlines.target(inv)
 	}
 	d := &inv.decision
-	known := inv.targets.addRoute(inv.topology, inv.route, &d.Order, maxTargets, inv.sips)
+	known := inv.addTargets(inv.route, &d.Order, maxTargets)
 	if d.Rescue != nil && d.RescueBecause == routing.PSAP {
 		// An emergency service that calls back may reach either side (RFC 7090).
-		known = inv.targets.addRoute(inv.topology, inv.topology.routes[d.Rescue.ID], &d.RescueOrder, maxTargets, inv.sips) && known
+		known = inv.addTargets(inv.topology.routes[d.Rescue.ID], &d.RescueOrder, maxTargets) && known
+	} else if d.Rescue != nil {
+		inv.resolution(inv.topology.routes[d.Rescue.ID]) // a rescue cannot wait for DNS, so look up now
 	}
 	if !known && !inv.resolved {
 		inv.resolved = true
 		inv.resolve()
 		s.ladder.note("wait for the address of a gateway of route ", string(inv.route.ID))
 		return call.Event{Kind: call.Wait, At: now + call.Instant(1100*time.Millisecond)}
+	}
+	if len(inv.targets.list) == 0 && inv.addressRefused() {
+		inv.outcome, inv.refused = profile.RetryElsewhere, routing.DestinationRefused
+		return call.Event{Kind: call.Refuse}
 	}
 	rules := inv.replaces.adjust(&inv.targets, inv.rules())
 	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: rules, Rescue: d.Rescue != nil && d.RescueBecause != routing.PSAP}
@@ -173,7 +186,17 @@ func (inv *invite) resolve() {
 	if r := inv.decision.Rescue; r != nil {
 		hops = slices.Concat(hops, top.routes[r.ID].gateways)
 	}
+	var pending []*resolution
+	if res := inv.resolution(inv.route); res != nil {
+		hops, pending = nil, append(pending, res)
+	}
+	if inv.asked.PSAP {
+		pending = inv.resolutions
+	}
 	inv.decideAfter(time.Second, func(ctx context.Context) {
+		for _, res := range pending {
+			res.wait(ctx)
+		}
 		for _, h := range hops {
 			top.set.Resolve(ctx, h.index)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -33,7 +34,8 @@ type dialog struct {
 	taken      bool   // over from the journal
 	toTestLine bool   // the other end was this edge itself, in its last run
 	media      *anchor
-	flows      [2]transport.Flow // of the caller and the callee, whose connections stay up for it
+	auth       *egress.Authenticator // of the initial INVITE, whose ACK repeats its credentials
+	flows      [2]transport.Flow     // of the caller and the callee, whose connections stay up for it
 }
 
 // dialogTable is a shard's dialogs.
@@ -83,6 +85,7 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 	d.cseq[byCaller], d.sipKey = m.CSeq, ds.dialogKey(m.CallID, m.FromTag, m.ToTag)
 	inv.places, inv.media = places{}, nil
 	d.session.insert = inv.trunk.SessionTimer
+	d.auth = l.auth
 	d.live = liveness{deadline: now + livenessTimeout, party: byCaller, packets: d.packets()} // until the ACK
 	ds.remember(d, now+call.Instant(inv.topology.maxDuration))
 	ds.refreshed(d, l.sent, m, now)
@@ -135,6 +138,11 @@ func addEnds(r *records.Dialog, inv *invite, l *leg, m *message.Message) {
 		r.Callee.Flow.Peer, r.Callee.Flow.Proto = l.callee.addr, uint8(l.callee.proto)
 	}
 	r.Held = inv.places.held
+	if egress.IsTranslated(&m.Via) {
+		if d, ok := egress.FromRecordRoute(&top.border, m); ok {
+			r.Egress = d.Append(nil)
+		}
+	}
 }
 
 func contactURI(m *message.Message) []byte {

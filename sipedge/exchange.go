@@ -2,6 +2,7 @@ package sipedge
 
 import (
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -24,8 +25,9 @@ type exchange struct {
 	client   uint64
 	down     transport.Flow
 	next     nextHop
-	resent   bool           // it was sent once more over a new connection
-	done     func(code int) // of a request of our own: its final response, 0 for none
+	auth     *egress.Authenticator // nil unless the edge answers challenges to it
+	resent   bool                  // it was sent once more over a new connection
+	done     func(code int)        // of a request of our own: its final response, 0 for none
 }
 
 // maxExchanges bounds the in-dialog transactions of one shard, re-INVITEs among
@@ -74,6 +76,7 @@ func (d *dialogRouter) forwardInDialog(f transport.Flow, m *message.Message, top
 	o := originOf(f, m, rewrite.ClassOther, p.loop)
 	x.branch, x.client = d.shard.rewrite.Branch(d.shard.border(), &o, 0)
 	d.shard.out = d.shard.rewrite.Forward(&top.border, m, &p.InDialog, &x.branch, d.shard.out[:0])
+	x.auth = d.shard.translateRequest(m, top, p)
 	x.request.Sent = d.shard.buffers.hold(d.shard.out)
 	d.shard.txs.clients[x.client] = client{x, 0}
 	x.state.Begin(now, f.Proto != transport.UDP, p.next.proto != transport.UDP, false)

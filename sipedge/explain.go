@@ -184,7 +184,7 @@ func (i *inquiry) conclude(d routing.Decision) {
 	o.Decision, o.Kind, o.Because, o.Revision, o.PortingState = d.String(), d.Kind.String(), string(d.Because), d.Revision, d.PortingState.String()
 	switch d.Kind {
 	case routing.KindRoute:
-		o.Authority, o.Route = d.Authority.String(), string(d.Route.ID)
+		o.Authority, o.Route, o.Destination = d.Authority.String(), string(d.Route.ID), string(d.Destination())
 		i.carried(&d)
 	case routing.KindHold:
 		at := d.Until.UTC()

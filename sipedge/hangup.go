@@ -2,6 +2,7 @@ package sipedge
 
 import (
 	"github.com/speakops/sipedge/sipedge/call"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -51,7 +52,11 @@ func (ds *dialogTable) sendBye(d *dialog, r *records.Dialog, to *records.End, fr
 		return
 	}
 	end := farEnd{side: token.ToCaller, at: to.Flow.Peer, proto: transport.Proto(to.Flow.Proto), trunk: top.trunkNamed(r.Trunk), route: token.ID(string(r.Route)), call: r.Call, dialog: d}
+	var o ownOptions
 	if to == &r.Callee {
+		if d, ok := egress.Decode(r.Egress); ok {
+			o.dialog = &d
+		}
 		end.side = token.ToCallee
 		end.at, end.proto = top.recordedHop(to)
 	} else {
@@ -65,6 +70,6 @@ func (ds *dialogTable) sendBye(d *dialog, r *records.Dialog, to *records.End, fr
 		return
 	}
 	if next, ok := ds.shard.hops.to(&end, &u, top.listenerByName(to.Flow.Listener), top); ok {
-		ds.shard.sendOwn(&req, next, nil, now)
+		ds.shard.sendOwn(&req, next, o, now)
 	}
 }

@@ -139,7 +139,7 @@ func (d *dialogRouter) admit(f transport.Flow, m *message.Message, top *topology
 func (d *dialogRouter) comesFromItsSide(f transport.Flow, top *topology, p *dialogRequest) bool {
 	addr := f.Peer.Addr()
 	if p.Token.Direction == token.ToCaller {
-		return f.Proto == transport.Inside || top.set.Owns(addr) || d.shard.edge.named.has(addr)
+		return f.Proto == transport.Inside || top.set.Owns(addr) || d.shard.edge.named.has(addr) || top.mayBeDestination(addr)
 	}
 	if t := top.trunkOf(f, d.shard.edge.namesOf(f)); t != nil {
 		return t.hash == p.Token.Trunk || p.trunk == nil || t.Profile == p.trunk.Profile || slices.Contains(top.trunksAt(f, d.shard.edge.namesOf(f)), p.trunk)
@@ -172,5 +172,6 @@ func (d *dialogRouter) forwardAck(f transport.Flow, m *message.Message, top *top
 	o := originOf(f, m, rewrite.ClassOther, rewrite.Loop{})
 	b, _ := d.shard.rewrite.Branch(d.shard.border(), &o, 0)
 	d.shard.out = d.shard.rewrite.Forward(&top.border, m, &p.InDialog, &b, d.shard.out[:0])
+	d.shard.translateRequest(m, top, p)
 	_, _ = d.shard.wire.next(p.next, d.shard.out) // which reports what went wrong
 }

@@ -31,6 +31,8 @@ type invite struct {
 	badSDP   bool    // refused for what its SDP says
 	mediaWhy string  // what was wrong with its media, in words
 
+	resolutions []*resolution // of SIP URI destinations
+
 	targets   targetList
 	route     *route        // of the last attempt: the decision's, but for an exception
 	line      testline.Line // that it asks for by name
@@ -79,6 +81,9 @@ func (inv *invite) shrink() {
 	for i := range inv.legs {
 		l := &inv.legs[i]
 		delete(s.txs.clients, l.key)
+		for _, c := range l.challenged {
+			delete(s.txs.clients, c.key)
+		}
 		s.buffers.free(l.sent)
 		s.buffers.free(l.ack)
 		s.buffers.free(l.token)

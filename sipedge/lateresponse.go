@@ -7,6 +7,7 @@ import (
 
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/gateway/locate"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/media/quality"
 	"github.com/speakops/sipedge/sipedge/message"
@@ -208,6 +209,11 @@ func (lr *lateResponses) endAnswer(m *message.Message, f transport.Flow, who lad
 	b, _ := ownBranch()
 	req.Via = lr.shard.rewrite.Via(&top.border, int(f.Listener), &b)
 	lr.shard.out = req.Append(lr.shard.out[:0])
+	var o ownOptions
+	if d, ok := egress.FromRecordRoute(&top.border, m); ok {
+		o.dialog = &d
+		lr.shard.translateOwn(top, o.dialog)
+	}
 	lr.shard.edge.sent(f, lr.shard.wire.send(f, who, lr.shard.out))
 	lr.ended.sweep(now)
 	key := maphash.Bytes(lr.shard.txs.seed, bytes.Join([][]byte{m.CallID, m.FromTag, m.ToTag}, []byte{0}))
@@ -217,6 +223,6 @@ func (lr *lateResponses) endAnswer(m *message.Message, f transport.Flow, who lad
 	lr.ended.put(key, struct{}{}, now+call.Instant(call.Lifetime))
 	req.Method, req.CSeq = message.BYE, m.CSeq+1
 	current := lr.shard.current
-	lr.shard.sendOwn(&req, next, nil, now)
+	lr.shard.sendOwn(&req, next, o, now)
 	lr.shard.current = current
 }

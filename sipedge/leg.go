@@ -8,6 +8,8 @@ import (
 
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/gateway"
+	"github.com/speakops/sipedge/sipedge/gateway/health"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/media/quality"
 	"github.com/speakops/sipedge/sipedge/message"
@@ -42,6 +44,9 @@ type leg struct {
 	told     bool   // its silence is reported
 	given    bool   // up, by a CANCEL of ours
 	why      string // what the transport said when it failed
+
+	auth       *egress.Authenticator // nil unless the edge answers challenges to it
+	challenged []challenged
 }
 
 // attempt opens a leg towards the next target.
@@ -124,6 +129,9 @@ func (l *leg) open(m *message.Message, t gateway.Target) bool {
 	l.branch, l.key = s.rewrite.Branch(s.border(), &o, attempt)
 	s.txs.clients[l.key] = client{inv, l.n}
 	s.out = l.write(m, out, s.out[:0])
+	if !l.translateInvite(m) {
+		return false
+	}
 	l.sent = s.buffers.keep(l.sent, s.out)
 	l.send()
 	return true
@@ -291,10 +299,10 @@ func (l *leg) acknowledge(code int, m *message.Message, now call.Instant) {
 		if err := s.spare.Parse(l.sent); err != nil {
 			return
 		}
-		s.out = s.spare.AppendAck(s.out[:0], m.Value(message.KTo))
+		s.out = s.spare.AppendAck(s.out[:0], ackTo(&s.spare, m))
 		l.ack = bytes.Clone(s.out) // a quarter of a buffer, kept for timer D
 		if code != 0 {
-			l.code, l.took = code, time.Duration(now-l.began)
+			l.code, l.took = m.Status, time.Duration(now-l.began)
 		}
 		if l.why = ""; s.ladder.tape != nil {
 			l.why = saysWhy(m)
@@ -319,6 +327,8 @@ func (l *leg) reap(m *message.Message, now call.Instant) {
 // result is one word for how an attempt went.
 func (l *leg) result() string {
 	switch {
+	case l.auth.Rejected():
+		return string(health.CredentialsRejected)
 	case l.code >= 300:
 		return profile.OutcomeOf(l.code).String()
 	case l.code >= 200:

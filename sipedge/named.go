@@ -170,8 +170,9 @@ type namedServers struct {
 }
 
 // maxNamed bounds the servers remembered at once. A farm behind a balancer has
-// hundreds; at the bound the one that ends first is forgotten.
-const maxNamed = 4096
+// hundreds, and every SIP URI destination counts; at the bound the one that ends first is
+// forgotten.
+const maxNamed = 1 << 15
 
 func (n *namedServers) note(a netip.Addr, until time.Time) {
 	if known, ok := n.get(a); ok && until.Sub(known) < time.Minute {

@@ -30,10 +30,10 @@ type CallOrigin struct {
 }
 
 // tellOrigin tells who follows the called number by which way the call came. Test trunks
-// belong to no network.
+// belong to no network, and a call that failed STIR/SHAKEN verification proves nothing.
 func (inv *invite) tellOrigin(m *message.Message) {
 	p, t := &inv.shard.edge.parts, inv.trunk
-	if p.OnOrigin == nil || inv.asked.To == 0 || t.override || !p.Follows(inv.asked.To) {
+	if p.OnOrigin == nil || inv.asked.To == 0 || t.override || !p.Follows(inv.asked.To) || origin.VerificationFailed(inv.verstat) {
 		return
 	}
 	o := origin.Of(m, inv.asked.To, t.Plan, t.identity, inv.source.Addr())

@@ -13,7 +13,7 @@ import (
 // pinned for the whole dialog.
 func (d *dialogRouter) forwardReinvite(f transport.Flow, m *message.Message, top *topology, p *dialogRequest, key, id uint64, now call.Instant) {
 	inv := d.shard.newInvite()
-	inv.reinvite = reinviteState{on: true, token: p.Token, next: p.next}
+	inv.reinvite = reinviteState{on: true, token: p.Token}
 	d.shard.exchanges++
 	d.shard.txs.adopt(inv, key, id, returnFlow(f, &m.Via))
 	d.shard.current = inv
@@ -28,7 +28,9 @@ func (d *dialogRouter) forwardReinvite(f transport.Flow, m *message.Message, top
 	o := originOf(f, m, rewrite.ClassInvite, inv.loop)
 	b, key2 := d.shard.rewrite.Branch(d.shard.border(), &o, 0)
 	d.shard.out = d.shard.rewrite.Forward(&top.border, m, &p.InDialog, &b, d.shard.out[:0])
-	inv.legs = append(inv.legs[:0], leg{inv: inv, branch: b, key: key2, sent: d.shard.buffers.hold(d.shard.out), began: now})
+	auth := d.shard.translateRequest(m, top, p)
+	inv.reinvite.next = p.next
+	inv.legs = append(inv.legs[:0], leg{inv: inv, auth: auth, branch: b, key: key2, sent: d.shard.buffers.hold(d.shard.out), began: now})
 	d.shard.txs.clients[key2] = client{inv, 0}
 	inv.targets.list = append(inv.targets.list[:0], call.Target{Reliable: p.next.proto != transport.UDP})
 	inv.step(call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: &top.reinvite}, nil, now)

@@ -23,10 +23,13 @@ import (
 // goes into records.Dialog, dialogRecord and reportOf too.
 type report struct {
 	id        callID
-	sipCallID []byte // lies in the INVITE, and lives as long as that is kept; so do the next three
+	sipCallID []byte // lies in the INVITE, and lives as long as that is kept; so do the next four
 	branch    []byte
 	callKey   []byte // the provider's own id of the call
 	dialled   []byte // what was called, where that names no number
+	verstat   []byte // the carrier's STIR/SHAKEN verdict
+
+	forwardedFrom e164.Number // the number that forwarded the call to the public number
 
 	source    netip.AddrPort
 	transport string
@@ -43,15 +46,16 @@ type report struct {
 	chain    []callID        // calls by whose legacy legs this one came back to us
 	known    tableEntry
 
-	outcome  profile.Outcome // of a call without an answer
-	word     string          // in its place, where a profile knows no such outcome
-	code     int             // the final response sent upstream
-	cause    int             // Q.850
-	routeID  routing.RouteID
-	gateway  routing.GatewayID
-	attempts []records.Attempt
-	hungUpBy records.Side
-	held     time.Duration // for the clock, or for a name
+	outcome     profile.Outcome // of a call without an answer
+	word        string          // in its place, where a profile knows no such outcome
+	code        int             // the final response sent upstream
+	cause       int             // Q.850
+	routeID     routing.RouteID
+	gateway     routing.GatewayID
+	destination routing.Destination // on that route
+	attempts    []records.Attempt
+	hungUpBy    records.Side
+	held        time.Duration // for the clock, or for a name
 
 	arrived  time.Time
 	rang     time.Time
@@ -137,6 +141,7 @@ func (r *report) cdr() records.CDR {
 		CurrentServingProvider: r.known.serving, UnderlyingCarrier: r.known.carrier, CustomerAssignment: r.known.customer,
 		Because: r.because(), Revision: r.decision.Revision, Interval: r.at, Outcome: r.result(), Code: r.code, Cause: r.cause,
 		Invited: r.arrived, Ringing: r.rang, Answered: r.answered, Ended: r.ended, HungUpBy: r.hungUpBy,
+		Destination: r.destination, Verstat: r.verstat, ForwardedFrom: r.forwardedFrom,
 		Attempts: r.attempts, Media: r.media, Readopted: r.readopted, ByToken: r.byToken,
 	}
 }
@@ -150,7 +155,7 @@ func (r *report) dialogRecord() records.Dialog {
 		PublicNumber: r.asked.To, CallerNumber: r.asked.From,
 		Invited: r.arrived, Ringing: r.rang, Answered: r.answered,
 		CurrentServingProvider: r.known.serving, UnderlyingCarrier: r.known.carrier, CustomerAssignment: r.known.customer,
-		Interval: r.at, Attempts: r.attempts,
+		Interval: r.at, Attempts: r.attempts, Destination: r.destination, Verstat: r.verstat, ForwardedFrom: r.forwardedFrom,
 	}
 }
 
@@ -162,6 +167,7 @@ func reportOf(d *records.Dialog) report {
 		decision: routing.Decision{Authority: d.Authority, PortingState: d.PortingState, Because: d.Because, Revision: d.Revision},
 		known:    tableEntry{serving: d.CurrentServingProvider, carrier: d.UnderlyingCarrier, customer: d.CustomerAssignment},
 		at:       d.Interval, attempts: d.Attempts, arrived: d.Invited, rang: d.Ringing, answered: d.Answered, code: 200,
+		destination: d.Destination, verstat: d.Verstat, forwardedFrom: d.ForwardedFrom,
 	}
 }
 
@@ -264,6 +270,9 @@ func ladderDecision(at time.Duration, d *routing.Decision, because routing.Becau
 			b = append(b, d.Route.Gateways[at].ID...)
 		}
 		b = append(b, d.Route.Builtin...)
+		if to := d.Destination(); to != "" {
+			b = append(append(b, " destination="...), to...)
+		}
 	}
 	if outcome != "" {
 		one.Kind = "refuse"

@@ -259,7 +259,7 @@ func (p *reporter) refusalReport(f transport.Flow, m *message.Message, no *refus
 
 // found passes the result of an attempt on to the health of its gateway.
 func (p *reporter) found(inv *invite, l *leg, o health.Outcome) {
-	if l.gateway != nil && l.flow.Proto != transport.Inside {
+	if l.gateway != nil && l.gateway.index >= 0 { // test lines and URI destinations have no health state
 		inv.topology.set.Report(l.gateway.index, l.flow.Proto, l.addr, o)
 	}
 }
@@ -280,6 +280,9 @@ func (p *reporter) legFinal(inv *invite, l *leg, m *message.Message) {
 		o.Result, o.RetryAfter = health.Unavailable, rewrite.Seconds(m.Value(message.KRetryAfter))
 	case 408:
 		o.Result = health.Stalled
+	}
+	if l.auth.Rejected() {
+		o.Result = health.Unauthorized
 	}
 	p.found(inv, l, o)
 }

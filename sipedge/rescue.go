@@ -56,7 +56,7 @@ func (inv *invite) takeOver(own, other *route, now call.Instant) string {
 	inv.useRoute(other)
 	switch {
 	case other.line == nil:
-		inv.targets.addRoute(inv.topology, other, &inv.decision.RescueOrder, before+maxTargets, inv.sips)
+		inv.addTargets(other, &inv.decision.RescueOrder, before+maxTargets)
 	case s.edge.testLines.Load() < maxTestLines:
 		inv.targets.addLine(other)
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/gateway/locate"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -22,13 +23,26 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 		s.edge.alerts.meter.stray()
 		return
 	}
+	authenticates := false
+	if egress.IsTranslated(&m.Via) {
+		if m, authenticates = s.restoreResponse(m); m == nil {
+			s.edge.alerts.meter.stray()
+			return
+		}
+	}
 	c, ok := s.txs.clients[key]
+	if !ok && authenticates && egress.IsChallenge(m.Status) {
+		return // the request was lost in a restart, and the challenge is not the caller's to answer
+	}
 	if !ok {
 		s.late.handle(f, m, raw, now)
 		return
 	}
 	switch tx := c.tx.(type) {
 	case *invite:
+		if tx.legs[c.leg].absorb(key, m) {
+			return
+		}
 		// A branch of ours under another Call-ID or CSeq answers nothing we sent.
 		if s.txs.key(m) != tx.key || string(tx.legs[c.leg].branch[:]) != string(m.Via.Branch) || m.Method != message.INVITE && m.Method != message.CANCEL {
 			s.edge.alerts.meter.stray()
@@ -58,6 +72,12 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 		l.tcpFirst = false // it got through
 		l.heard = true
 		l.ringing = l.ringing || m.Status > 100 && m.Status < 200
+		if l.auth != nil && ev.Kind == call.Response {
+			if egress.IsChallenge(m.Status) && l.answerChallenge(m, now) {
+				return
+			}
+			ev.Code = finalCode(l.auth, m)
+		}
 		tx.step(ev, m, now)
 	case *exchange:
 		if m.Method != tx.method || tx.done == nil && s.txs.key(m) != tx.key {
@@ -65,7 +85,10 @@ func (s *shard) handleResponse(f transport.Flow, m *message.Message, now call.In
 			return
 		}
 		s.ladder.belongs(tx.forCall, 0)
-		tx.step(call.Event{Kind: call.Response, Code: m.Status}, m, now)
+		if tx.auth != nil && egress.IsChallenge(m.Status) && tx.answerChallenge(m, now) {
+			return
+		}
+		tx.step(call.Event{Kind: call.Response, Code: finalCode(tx.auth, m)}, m, now)
 	}
 }
 

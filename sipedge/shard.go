@@ -39,6 +39,8 @@ type shard struct {
 	ladder    callLadder
 	reporter  reporter
 
+	translator translator
+
 	alarm   *time.Timer
 	alarmAt call.Instant
 	current transaction // in hand: what a panic costs

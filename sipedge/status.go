@@ -191,7 +191,7 @@ func (st *status) Gateways() []admin.Gateway {
 	for _, r := range top.routes {
 		for i, h := range r.gateways {
 			if at, ok := seen[[2]string{string(r.ID), string(h.id)}]; ok {
-				out[at].URI = "sip:" + string(h.uri)
+				out[at].URI = h.displayURI()
 				out[at].Priority, out[at].Weight = r.Gateways[i].Priority, r.Gateways[i].Weight
 			}
 		}

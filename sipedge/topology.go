@@ -15,6 +15,7 @@ import (
 	"github.com/speakops/sipedge/sipedge/call"
 	"github.com/speakops/sipedge/sipedge/challenge"
 	"github.com/speakops/sipedge/sipedge/gateway"
+	"github.com/speakops/sipedge/sipedge/internal/egress"
 	"github.com/speakops/sipedge/sipedge/internal/rewrite"
 	"github.com/speakops/sipedge/sipedge/message"
 	"github.com/speakops/sipedge/sipedge/message/token"
@@ -52,6 +53,9 @@ type topology struct {
 	upstreamTLS   *transport.TLSTarget
 	local         []netip.Addr           // of this machine
 	former        *bart.Table[time.Time] // sources of trunks lately removed: in-dialog traffic only
+
+	gatewayByHash       map[uint32]*gatewayPeer // by egress.Gateway.ID; also the templates for URI destinations
+	destinationNetworks []netip.Prefix          // see mayBeDestination
 
 	maxDuration time.Duration
 	setup       time.Duration
@@ -108,6 +112,9 @@ type route struct {
 	gateways []*gatewayPeer
 	line     *gatewayPeer  // of a route that answers itself, nil for gateways
 	lineIs   testline.Line // what answers numbers that lead there
+
+	destinationPeer *gatewayPeer // the template for SIP URI destinations; nil if none is allowed
+	destinationTLS  *tlsByHost
 }
 
 // gatewayPeer is one gateway as calls see it.
@@ -125,6 +132,9 @@ type gatewayPeer struct {
 	strip   map[manner]*message.HeaderSet // only where the gateway strips headers of its own
 	stats   *observe.Gateway
 	actor   ladder.Actor
+
+	egress   egress.Gateway
+	stripped *message.HeaderSet // egress.headers_strip
 
 	srtp       string // egress.srtp: passthrough (or ""), required, never
 	asymmetric bool   // RTP goes to the address in its SDP, not to the source of its RTP
@@ -153,7 +163,7 @@ func (top *topology) standing(f transport.Flow, names []string) transport.Standi
 		return transport.Trunk
 	}
 	addr := f.Peer.Addr()
-	if top.set.Owns(addr) {
+	if top.set.Owns(addr) || top.mayBeDestination(addr) {
 		return transport.Gateway
 	}
 	if _, ok := top.formerSource(addr); ok {

@@ -13,15 +13,16 @@ import (
 
 // sentences say for people what a reason for a refusal means, and where to look.
 var sentences = map[routing.Because]string{
-	routing.NotANumber:    "what was dialled names no public number; look at called in the trunk's profile and at default_country",
-	routing.NumberUnknown: "the number is not in the table, which is fresh: it is not ours",
-	routing.TableStale:    "the number is not in the table, and the table is too old to be sure; is Redis reachable?",
-	routing.NoAuthority:   "the record says that nobody carries this number",
-	routing.OverrideBlock: "an override blocks the number",
-	routing.NoRoute:       "no route is configured for the side that holds the number, or it has no gateway",
-	routing.WrongRoute:    "the record names a route of the other side",
-	routing.PSTNComesBack: "the route dials the number over the PSTN, which would bring the call back here",
-	routing.ClockTooWide:  "this edge's clock is not sure enough for a number that changes hands now",
+	routing.NotANumber:         "what was dialled names no public number; look at called in the trunk's profile and at default_country",
+	routing.NumberUnknown:      "the number is not in the table, which is fresh: it is not ours",
+	routing.TableStale:         "the number is not in the table, and the table is too old to be sure; is Redis reachable?",
+	routing.NoAuthority:        "the record says that nobody carries this number",
+	routing.OverrideBlock:      "an override blocks the number",
+	routing.NoRoute:            "no route is configured for the side that holds the number, or it has no gateway",
+	routing.WrongRoute:         "the record names a route of the other side",
+	routing.PSTNComesBack:      "the route dials the number over the PSTN, which would bring the call back here",
+	routing.DestinationRefused: "the route does not allow the record's destination, or the address it resolves to; see cutoverctl explain and destinations.allow",
+	routing.ClockTooWide:       "this edge's clock is not sure enough for a number that changes hands now",
 
 	routing.RescueEarlyDisconnect: "the losing carrier lets go of a number before its cut; is its order being worked early? cutoverctl flip brings the cut forward",
 	routing.FallbackAfterCut:      "every gateway of speakops is down, and the losing carrier is asked",
@@ -99,6 +100,12 @@ func appendWhyFailed(b []byte, inv *invite, ending call.Ending) []byte {
 // appendMissing names the gateways of the route that could not even be tried.
 func appendMissing(b []byte, inv *invite) []byte {
 	if inv.route == nil {
+		return b
+	}
+	if res := inv.resolution(inv.route); res != nil {
+		if !res.isDone() || len(res.targets) == 0 {
+			b = append(b, "the destination has no address"...)
+		}
 		return b
 	}
 	for _, h := range inv.route.gateways {

@@ -129,8 +129,9 @@ func TestIdentityIsBelievedOfTheTrustedOnly(t *testing.T) {
 			_, invite := h.Offer(caller, s1, speakops, claims...)
 			text := invite.String()
 			for _, mark := range []string{"+14155550000", "+14155550001", "+14155550002", "+14155550003", "+14155550004", "+14155550005", "+14155550006", "eyJh", "eyJi"} {
-				if strings.Contains(text, mark) != trusted {
-					t.Errorf("trusted %v, and %s reaches the gateway: %v\n%s", trusted, mark, !trusted, text)
+				want := trusted || strings.HasPrefix(mark, "eyJ") // Identity is signed, and always passes
+				if strings.Contains(text, mark) != want {
+					t.Errorf("trusted %v, and %s reaches the gateway: %v\n%s", trusted, mark, !want, text)
 				}
 			}
 			s1.Reply(invite, 486)

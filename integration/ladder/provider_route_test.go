@@ -82,7 +82,7 @@ func TestProviderRecordRouteElsewhere(t *testing.T) {
 
 // What the caller's side sends later is judged like its INVITE.
 func TestProviderHeadersInsideTheDialog(t *testing.T) {
-	for trust, gone := range map[string][]string{believed: {"X-Telnyx-Session"}, stranger: {"X-Telnyx-Session", "X-Twilio-CallSid", "P-Asserted-Identity", "Identity"}} {
+	for trust, gone := range map[string][]string{believed: {"X-Telnyx-Session"}, stranger: {"X-Telnyx-Session", "X-Twilio-CallSid", "P-Asserted-Identity"}} {
 		Run(t, func(h *H) {
 			caller, s1 := h.Caller(), h.S1()
 			raw := h.raw(s1)

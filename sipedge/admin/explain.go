@@ -36,6 +36,7 @@ type Explanation struct {
 	Authority    string         `json:"routing_authority,omitempty"`
 	Because      string         `json:"because"`
 	Route        string         `json:"route,omitempty"`
+	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI from the record that is called instead of the public number."`
 	Gateways     []string       `json:"gateways,omitempty" doc:"In the order they are tried."`
 	Until        *time.Time     `json:"until,omitempty" doc:"A call that is held is decided then."`
 	Intent       string         `json:"intent,omitempty"`

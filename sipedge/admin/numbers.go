@@ -41,6 +41,8 @@ type NumberRecord struct {
 	LRN                    string     `json:"lrn,omitempty"`
 	LegacyRoute            string     `json:"legacy_route,omitempty"`
 	SpeakOpsRoute          string     `json:"speakops_route,omitempty"`
+	LegacyDestination      string     `json:"legacy_destination,omitempty" doc:"The E.164 number or SIP URI that the legacy side calls."`
+	SpeakOpsDestination    string     `json:"speakops_destination,omitempty" doc:"The E.164 number or SIP URI that the SpeakOps side calls."`
 	Override               string     `json:"override,omitempty" enum:"force_legacy,force_speakops,block"`
 	OverrideFrom           *time.Time `json:"override_from,omitempty"`
 	OverrideUntil          *time.Time `json:"override_until,omitempty"`
@@ -56,6 +58,7 @@ func recordOf(n *routing.Number) NumberRecord {
 		CurrentServingProvider: string(n.CurrentServingProvider), LosingProvider: string(n.LosingProvider),
 		UnderlyingCarrier: string(n.UnderlyingCarrier), CustomerAssignment: string(n.CustomerAssignment), LRN: n.LRN,
 		LegacyRoute: string(n.LegacyRoute), SpeakOpsRoute: string(n.SpeakOpsRoute), Revision: n.Revision,
+		LegacyDestination: string(n.LegacyDestination), SpeakOpsDestination: string(n.SpeakOpsDestination),
 	}
 	if o := &n.Override; o.Kind != routing.OverrideNone {
 		from, until := o.From.UTC(), o.Until.UTC()

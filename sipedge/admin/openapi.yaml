@@ -1292,6 +1292,9 @@ components:
           examples:
             - route speakops via=so1 because=cut
           type: string
+        destination:
+          description: The number or SIP URI from the record that is called instead of the public number.
+          type: string
         edge:
           type: string
         gateways:
@@ -1975,6 +1978,9 @@ components:
         deleted:
           description: What was lost is the deletion of this number.
           type: boolean
+        legacy_destination:
+          description: The E.164 number or SIP URI that the legacy side calls.
+          type: string
         legacy_route:
           type: string
         losing_provider:
@@ -2021,6 +2027,9 @@ components:
             - legacy
             - speakops
             - none
+          type: string
+        speakops_destination:
+          description: The E.164 number or SIP URI that the SpeakOps side calls.
           type: string
         speakops_route:
           type: string
@@ -2259,6 +2268,9 @@ components:
           type: string
         customer_assignment:
           type: string
+        legacy_destination:
+          description: The E.164 number or SIP URI that the legacy side calls.
+          type: string
         legacy_route:
           type: string
         losing_provider:
@@ -2305,6 +2317,9 @@ components:
             - legacy
             - speakops
             - none
+          type: string
+        speakops_destination:
+          description: The E.164 number or SIP URI that the SpeakOps side calls.
           type: string
         speakops_route:
           type: string

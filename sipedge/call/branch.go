@@ -45,10 +45,17 @@ func (b *branch) due() Instant {
 // open says whether the branch may still bring a final response.
 func (b *branch) open() bool { return b.state == calling || b.state == proceeding }
 
-// attempt opens a branch to the next target.
-func (c *Call) attempt(now Instant, out []Effect) []Effect {
-	t := c.targets[c.next]
-	b := branch{target: c.next, reliable: t.Reliable, repeat: timer{at: Never}}
+// MayRetry reports whether branch i may answer a challenge: it awaits its final response,
+// and the call still wants it.
+func (c *Call) MayRetry(i int) bool {
+	b := &c.branches[i]
+	return c.state == Proceeding && b.open() && !b.abandoned && b.cancel == cancelNone
+}
+
+// newBranch returns a branch whose INVITE is being sent to a target.
+func (c *Call) newBranch(target int, now Instant) branch {
+	t := c.targets[target]
+	b := branch{target: target, reliable: t.Reliable, repeat: timer{at: Never}}
 	if !t.Reliable {
 		b.repeat.start(now, T1)
 	}
@@ -56,6 +63,12 @@ func (c *Call) attempt(now Instant, out []Effect) []Effect {
 	if c.rules.NoAnswer > 0 {
 		b.giveUp = now.plus(min(c.rules.NoAnswer, Lifetime))
 	}
+	return b
+}
+
+// attempt opens a branch to the next target.
+func (c *Call) attempt(now Instant, out []Effect) []Effect {
+	b := c.newBranch(c.next, now)
 	if len(c.branches) == 0 {
 		c.first = now
 	}

@@ -17,6 +17,7 @@ const (
 	CancelResponse                  // Branch answered our CANCEL
 	Broken                          // Branch cannot be reached: a transport error
 	Forgo                           // no rescue is possible: the best response of the gateways counts
+	Retry                           // the request of Branch was challenged and has been sent again, as a new transaction
 )
 
 // Event is one thing that happened to a Call or an Exchange.

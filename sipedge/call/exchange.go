@@ -48,7 +48,10 @@ func (x *Exchange) Next() Instant { return min(x.repeat.at, x.giveUp, x.trying, 
 // Answered says whether a final response has passed, or will never come.
 func (x *Exchange) Answered() bool { return x.server != exTrying }
 
-// Step takes one event: Tick, Again (the request was retransmitted), Response, Broken.
+// MayRetry reports whether the request still awaits its final response.
+func (x *Exchange) MayRetry() bool { return x.client == exTrying }
+
+// Step takes one event: Tick, Again (the request was retransmitted), Response, Retry, Broken.
 func (x *Exchange) Step(ev Event, now Instant, out []Effect) []Effect {
 	switch ev.Kind {
 	case Tick:
@@ -59,6 +62,10 @@ func (x *Exchange) Step(ev Event, now Instant, out []Effect) []Effect {
 		}
 	case Response:
 		out = x.response(ev.Code, now, out)
+	case Retry:
+		if !x.reliableDown {
+			x.repeat.start(now, T1) // timer F is not restarted: the sender's is running too
+		}
 	case Broken:
 		if x.client == exTrying {
 			x.clientGone()

@@ -34,6 +34,9 @@ func (c *Call) Step(ev Event, now Instant, out []Effect) []Effect {
 			b.cancel = cancelDone
 			b.repeat.stop()
 		}
+	case Retry:
+		b := &c.branches[ev.Branch]
+		*b = c.newBranch(b.target, now)
 	case Forgo:
 		out = c.finishWithBest(now, out)
 	case Broken:

@@ -79,6 +79,10 @@ type Asker interface {
 	Ask(ctx context.Context, t Target, index int) (code int, err error)
 }
 
+// ErrUnauthorized is returned by an Asker, with the final response, when the gateway rejects
+// the probe's credentials.
+var ErrUnauthorized = errors.New("the gateway rejected the credentials; check its auth")
+
 // Locator finds the addresses of a gateway; locate.Resolver is one.
 type Locator interface {
 	Refresh(ctx context.Context, q locate.Query) (locate.Answer, error)

@@ -120,7 +120,8 @@ func (k *Keeper) ask(m *member, p *probe, t Target, index int, timeout time.Dura
 	m.mu.Lock()
 	p.busy = false
 	if k.base.Err() == nil { // an edge that goes away proves nothing
-		if err != nil {
+		unauthorized := errors.Is(err, ErrUnauthorized)
+		if err != nil && !unauthorized {
 			code = 0
 		}
 		if health.Proves(code) {
@@ -128,7 +129,7 @@ func (k *Keeper) ask(m *member, p *probe, t Target, index int, timeout time.Dura
 		} else {
 			p.close = time.Now().Add(closeAgain)
 		}
-		m.step(health.Probed{Addr: addrOf(&t), Code: code}, told(t, code, err), time.Now())
+		m.step(health.Probed{Addr: addrOf(&t), Code: code, Unauthorized: unauthorized}, told(t, code, err), time.Now())
 		m.refresh()
 	}
 	m.mu.Unlock()

@@ -30,6 +30,7 @@ type Edit struct {
 
 	From    []byte        // new From; nil leaves it
 	To      []byte        // new To; nil leaves it
+	CSeq    []byte        // new CSeq value; nil leaves it
 	Contact []byte        // new single Contact value where there is a Contact; nil leaves it
 	Strip   *HeaderSet    // headers that do not pass; nil strips nothing
 	Drop    []int         // further ones, by their index in Headers
@@ -128,7 +129,9 @@ func (w *writer) headers() {
 			w.replace(i, h, w.e.From)
 		case KTo:
 			w.replace(i, h, w.e.To)
-		case KCallID, KCSeq:
+		case KCSeq:
+			w.replace(i, h, w.e.CSeq)
+		case KCallID:
 		case KMaxForwards:
 			if w.e.MaxForwards >= 0 {
 				w.begin(h)

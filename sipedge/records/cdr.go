@@ -46,6 +46,10 @@ type CDR struct {
 	PublicNumber e164.Number
 	Caller       e164.Number
 
+	Destination   routing.Destination // what was called instead of the public number
+	ForwardedFrom e164.Number         // the number that forwarded the call to the public number
+	Verstat       []byte              // the carrier's STIR/SHAKEN verdict
+
 	RoutingAuthority       routing.RoutingAuthority
 	PortingState           routing.PortingState
 	CurrentServingProvider routing.ProviderID
@@ -86,6 +90,9 @@ func (e *Encoder) AppendCDR(dst []byte, c *CDR) []byte {
 	o.text("gateway", string(c.Gateway))
 	o.number("public_number", c.PublicNumber, e)
 	o.number("caller", c.Caller, e)
+	o.destination(c.Destination, e)
+	o.number("forwarded_from", c.ForwardedFrom, e)
+	o.wire("verstat", c.Verstat)
 	o.text("routing_authority", c.RoutingAuthority.String())
 	o.text("porting_state", c.PortingState.String())
 	o.text("current_serving_provider", string(c.CurrentServingProvider))
@@ -107,6 +114,20 @@ func (e *Encoder) AppendCDR(dst []byte, c *CDR) []byte {
 	o.flag("readopted", c.Readopted)
 	o.flag("by_token", c.ByToken)
 	return o.close()
+}
+
+// destination writes a destination. Where numbers are masked, a URI loses its user part.
+func (o *object) destination(d routing.Destination, e *Encoder) {
+	switch {
+	case d == "":
+	case !d.IsURI():
+		o.number("destination", d.Number(), e)
+	case e.Mask != nil:
+		u, _ := d.URI()
+		o.text("destination", "sip:"+u.Server)
+	default:
+		o.text("destination", string(d))
+	}
 }
 
 func (o *object) times(c *CDR) {

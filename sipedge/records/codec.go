@@ -15,12 +15,14 @@ import (
 // with their lengths. What changes while a call is up (the CSeq numbers) lies in
 // the head and is patched in place. Version 1 ended before the account (see
 // account.go) and is still read; version 3 has the media behind it, and version 4 the
-// provider's key of the call behind that. A record is written as the first version that
+// provider's key of the call behind that. Version 5 adds the destination, the forwarding
+// number, verstat and the egress state. A record is written as the first version that
 // has room for it, for a program that knows no other.
 const (
 	dialogVersion = formats.Dialog
 	withMedia     = formats.DialogMedia
 	withCallKey   = formats.DialogCallKey
+	withEgress    = formats.DialogEgress
 
 	atVersion   = 0
 	atFlags     = 1 // 1: cut
@@ -61,6 +63,9 @@ func (d *Dialog) append(dst []byte, cut, bare bool) []byte {
 	if len(d.CallKey) > 0 {
 		head[atVersion] = withCallKey
 	}
+	if d.Destination != "" || d.ForwardedFrom != 0 || len(d.Verstat) > 0 || len(d.Egress) > 0 {
+		head[atVersion] = withEgress
+	}
 	if cut {
 		head[atFlags] = 1
 	}
@@ -97,8 +102,12 @@ func (d *Dialog) append(dst []byte, cut, bare bool) []byte {
 	if head[atVersion] >= withMedia {
 		dst = field(dst, d.Media)
 	}
-	if head[atVersion] == withCallKey {
+	if head[atVersion] >= withCallKey {
 		dst = field(dst, d.CallKey)
+	}
+	if head[atVersion] >= withEgress {
+		dst = binary.AppendUvarint(field(dst, d.Destination), uint64(d.ForwardedFrom))
+		dst = field(field(dst, d.Verstat), d.Egress)
 	}
 	return dst
 }
@@ -133,7 +142,7 @@ func instant(b []byte) time.Time {
 // Decode reads an encoded record. Byte slices of d point into b; unknown
 // versions and bytes left over are ErrBadDialog.
 func (d *Dialog) Decode(b []byte) error {
-	if len(b) < headLen || len(b) > MaxDialog || b[atVersion] == 0 || b[atVersion] > withCallKey || b[atFlags] > 1 {
+	if len(b) < headLen || len(b) > MaxDialog || b[atVersion] == 0 || b[atVersion] > withEgress || b[atFlags] > 1 {
 		return ErrBadDialog
 	}
 	be := binary.BigEndian
@@ -174,9 +183,13 @@ func (d *Dialog) Decode(b []byte) error {
 		d.Media = r.next()
 		r.bad = r.bad || d.Media == nil && b[atVersion] == withMedia
 	}
-	if b[atVersion] == withCallKey {
+	if b[atVersion] >= withCallKey {
 		d.CallKey = r.next()
-		r.bad = r.bad || d.CallKey == nil
+		r.bad = r.bad || d.CallKey == nil && b[atVersion] == withCallKey
+	}
+	if b[atVersion] >= withEgress {
+		d.Destination, d.ForwardedFrom = routing.Destination(r.next()), e164.Number(r.uint(math.MaxUint64))
+		d.Verstat, d.Egress = r.next(), r.next()
 	}
 	if r.bad || len(r.rest) > 0 {
 		*d = Dialog{}

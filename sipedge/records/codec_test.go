@@ -283,3 +283,16 @@ func BenchmarkDialogAppend(b *testing.B) {
 		dst, _ = d.Append(dst[:0])
 	}
 }
+
+func TestDialogWithDestination(t *testing.T) {
+	d := dialog(1)
+	d.Destination, d.ForwardedFrom, d.Verstat, d.Egress = "+12025550177", 13035550111, []byte("TN-Validation-Passed"), []byte("state")
+	encoded, err := d.Append(nil)
+	if err != nil || encoded[0] != 5 {
+		t.Fatalf("version %d: %v", encoded[0], err)
+	}
+	var back Dialog
+	if err := back.Decode(encoded); err != nil || !reflect.DeepEqual(&back, d) {
+		t.Errorf("%v\n%+v", err, back)
+	}
+}

@@ -77,6 +77,7 @@ func (e *Encoder) AppendDecision(dst []byte, d *Decision) []byte {
 	o.text("underlying_carrier", string(d.UnderlyingCarrier))
 	o.text("customer_assignment", string(d.CustomerAssignment))
 	o.answer(&d.Answer, d.Because)
+	o.destination(d.Answer.Destination(), e)
 	o.rests(d)
 	o.text("outcome", d.Outcome)
 	o.count("code", d.Code)

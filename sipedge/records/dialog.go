@@ -78,6 +78,13 @@ type Dialog struct {
 	CustomerAssignment     routing.CustomerID
 	Interval               routing.Interval
 	Attempts               []Attempt
+	Destination            routing.Destination
+	ForwardedFrom          e164.Number
+	Verstat                []byte
+
+	// Egress translates a BYE to the callee whose gateway has its own From, To or CSeq, in
+	// an opaque form; nil for none.
+	Egress []byte
 
 	// Media is what the relay of an anchored call needs to go on after a restart,
 	// in its own form; nil for none.

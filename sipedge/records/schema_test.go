@@ -27,6 +27,7 @@ func everyField() map[string][]byte {
 	d := routed()
 	d.Outcome, d.Code, d.Answer.Intent, d.Answer.Until = "busy", 486, routing.Busy, ten
 	d.Forced, d.PSAP, d.Looped, d.Override = routing.SpeakOps, true, true, routing.Override{Kind: routing.ForceLegacy, From: ten, Until: ten.Add(time.Hour), Author: "anna"}
+	d.Answer.Destinations = routing.Destinations{Legacy: "+12025550177", SpeakOps: "sip:pbx.example"}
 	d.Chain = []CallID{{1}, {2}}
 	other := *routed()
 	other.PublicNumber, other.Dialled = 0, []byte("*98")
@@ -35,6 +36,7 @@ func everyField() map[string][]byte {
 		PublicNumber: 12025550143, Caller: 13055550100, RoutingAuthority: routing.Legacy, PortingState: routing.Armed, CurrentServingProvider: "p",
 		UnderlyingCarrier: "u", CustomerAssignment: "c", Because: routing.Cut, Revision: 1, Interval: routing.Interval{Earliest: ten, Latest: ten},
 		Outcome: "answered", Code: 200, Invited: ten, Ringing: ten, Answered: ten, Ended: ten.Add(time.Second), HungUpBy: ByCaller, Cause: 16, Readopted: true, ByToken: true,
+		Destination: "+12025550177", ForwardedFrom: 13035550111, Verstat: []byte("TN-Validation-Passed"),
 		Attempts: []Attempt{{"g", netip.MustParseAddrPort("192.0.2.1:1"), 1, 1, 200, "answered"}},
 	}
 	heard := Heard{Missed: true, For: time.Second, Report: quality.Report{

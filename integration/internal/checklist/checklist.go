@@ -22,7 +22,7 @@ var Rows = []Row{
 		[]string{"sipedge/message:TestStrippedHeadersAreGoneInEverySpelling", "sipedge/message:TestHeaderSet", "integration/ladder:TestHeadersAtTheBorder", "integration/ladder:TestProviderHeadersInsideTheDialog", "sipedge/message:FuzzRewrite"}},
 	{"request smuggling", "two lengths, short bodies, bare CR or LF, singletons twice: 400, and a stream is closed",
 		[]string{"sipedge/transport/gate:TestDatagram", "sipedge/transport/gate:TestTorture", "sipedge/transport:TestTCPBrokenFramingIsAnsweredAndClosed", "sipedge/transport/frame:TestFatalIsForEver", "integration/torture:TestTorture"}},
-	{"caller identity", "identity headers pass from trunks trusted for them only, never towards untrusted ones, and Identity byte for byte",
+	{"caller identity", "identity headers pass from trunks trusted for them only, never towards untrusted ones; the signed Identity passes from all, byte for byte",
 		[]string{"integration/ladder:TestIdentityIsBelievedOfTheTrustedOnly", "integration/ladder:TestHeadersAtTheBorder", "sipedge/profile:TestHeadersAtTheBorder", "integration/ladder:TestProviderIdentityIsByteExact"}},
 	{"source authentication", "address, port, listener and certificate of the packet decide, never Via or a header",
 		[]string{"integration/ladder:TestStrangersGetSilence", "integration:TestTLSTrunk", "sipedge/transport:TestTLSNamesDecideStanding", "integration/conformance:TestConformance"}},

@@ -18,11 +18,12 @@ type Address struct {
 	falls     int       // times calls made it dark with no call answered since
 	hold      time.Time // dark at least until then; zero is no hold
 	holdNamed bool      // the gateway itself named that time
+	rejected  bool      // the last call's credentials were rejected; only a call disproves it
 }
 
 // Clean says that an answered call would teach nothing about this address.
 func (a *Address) Clean() bool {
-	return a.State == Up && a.missed == 0 && a.faults == 0 && a.falls == 0
+	return a.State == Up && a.missed == 0 && a.faults == 0 && a.falls == 0 && !a.rejected
 }
 
 func (a *Address) become(s State, why Reason, now time.Time) {
@@ -46,8 +47,16 @@ func (a *Address) score(now time.Time) int {
 	return probeWeight*a.missed + a.faults
 }
 
-func (a *Address) probed(code int, set Settings, now time.Time) {
+func (a *Address) probed(p Probed, set Settings, now time.Time) {
+	code := p.Code
 	a.LastProbe, a.LastCode = now, code
+	if p.Unauthorized {
+		a.good = 0
+		if a.State != Dark || a.Reason != CredentialsRejected {
+			a.become(Dark, CredentialsRejected, now)
+		}
+		return
+	}
 	if !Proves(code) {
 		a.good = 0
 		a.missed = min(a.missed+1, set.Fall)
@@ -59,6 +68,7 @@ func (a *Address) probed(code int, set Settings, now time.Time) {
 	a.missed = 0
 	a.good = min(a.good+1, set.Rise)
 	switch {
+	case a.rejected && a.Reason == CredentialsRejected: // many gateways challenge only INVITE
 	case a.State == Unknown:
 		// Faults of calls stay on the account: a gateway may answer OPTIONS and
 		// swallow every INVITE.
@@ -78,6 +88,11 @@ func missReason(code int) Reason {
 func (a *Address) called(o Outcome, set Settings, now time.Time) {
 	if o.Result == Answered {
 		a.answered(o, now)
+		return
+	}
+	if o.Result == Unauthorized {
+		a.become(Dark, CredentialsRejected, now)
+		a.rejected, a.hold = true, now.Add(FirstHold)
 		return
 	}
 	if o.Result == Unavailable && o.RetryAfter > 0 {
@@ -112,7 +127,7 @@ func (a *Address) answered(o Outcome, now time.Time) {
 	if a.State == Dark && !o.Sent.IsZero() && o.Sent.Before(a.Since) {
 		return
 	}
-	a.missed, a.faults, a.falls = 0, 0, 0
+	a.missed, a.faults, a.falls, a.rejected = 0, 0, 0, false
 	if a.State != Up {
 		a.rise(CallAnswered, now)
 	}
@@ -157,6 +172,8 @@ func (a *Address) tick(set Settings, now time.Time) {
 	named := a.holdNamed
 	a.hold, a.holdNamed = time.Time{}, false
 	switch {
+	case a.rejected && a.Reason == CredentialsRejected:
+		a.become(Unknown, CredentialsRejected, now) // let a call try again
 	case set.Probed && a.good >= set.Rise:
 		a.rise(ProbeAnswered, now)
 	case set.Probed && (!named || a.missed >= set.Fall):

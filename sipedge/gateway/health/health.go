@@ -51,6 +51,8 @@ const (
 	ProbingOff       Reason = "probing_off"        // probes were switched off by a reload
 	NoAddress        Reason = "no_address"         // its name has no usable address
 	AddressFound     Reason = "address_found"      // its name has an address again
+
+	CredentialsRejected Reason = "credentials_rejected" // it did not accept the gateway's auth
 )
 
 // Bounds of darkness caused by calls.
@@ -102,6 +104,8 @@ type Event interface{ event() }
 type Probed struct {
 	Addr Addr
 	Code int
+	// Unauthorized means that the probe's credentials were rejected.
+	Unauthorized bool
 }
 
 // Called is what one attempt of a call found out about an address.
@@ -121,11 +125,12 @@ type Outcome struct {
 type Result uint8
 
 const (
-	Answered    Result = iota // a provisional above 100 or a final other than 408 and 503
-	Unavailable               // 503
-	Silent                    // nothing at all until the no_answer timer
-	Stalled                   // only 100 until the progress timer
-	Unreachable               // the transport failed
+	Answered     Result = iota // a provisional above 100 or a final other than 408 and 503
+	Unavailable                // 503
+	Silent                     // nothing at all until the no_answer timer
+	Stalled                    // only 100 until the progress timer
+	Unreachable                // the transport failed
+	Unauthorized               // the credentials were rejected
 )
 
 // Found says at which addresses a gateway lives now, in place of those before.

@@ -111,6 +111,7 @@ func (p *numberPage) explain(x *admin.Explanation, r *admin.NumberRecord, at, no
 		{"routing_authority", r.RoutingAuthority, r.RoutingAuthority}, {"porting_state", r.PortingState, ""}, {"number_type", r.NumberType, ""},
 		{"current_serving_provider", r.CurrentServingProvider, ""}, {"losing_provider", r.LosingProvider, ""}, {"underlying_carrier", r.UnderlyingCarrier, ""},
 		{"original_assignee", r.OriginalAssignee, ""}, {"customer_assignment", r.CustomerAssignment, ""}, {"lrn", r.LRN, ""},
+		{"legacy_destination", r.LegacyDestination, ""}, {"speakops_destination", r.SpeakOpsDestination, ""},
 	} {
 		if f.Text != "" {
 			p.Facts = append(p.Facts, f)

@@ -89,7 +89,7 @@ func (b *Border) splitRoutes(m *message.Message) (inner, rest [][]byte) {
 // joinOwn makes one of our Record-Routes where there are two (RFC 5658): the other one
 // names the listener towards the inside.
 func (b *Border) joinOwn(routes [][]byte, out int) (list [][]byte, joint bool) {
-	user, n := []byte(secondRoute), 0
+	user, dialog, n := []byte(secondRoute), []byte(nil), 0
 	for ; n < len(routes); n++ {
 		u, own := b.OwnRoute(routes[n])
 		if own < 0 {
@@ -97,6 +97,7 @@ func (b *Border) joinOwn(routes [][]byte, out int) (list [][]byte, joint bool) {
 		}
 		if len(u.User) >= minToken {
 			user = u.User
+			_, dialog, _ = CutDialogParam(u.Raw)
 		}
 	}
 	if n < 2 {
@@ -104,6 +105,9 @@ func (b *Border) joinOwn(routes [][]byte, out int) (list [][]byte, joint bool) {
 	}
 	l := &b.Listeners[out]
 	one := slices.Concat([]byte(l.opening(slices.ContainsFunc(routes[:n], isSipsRoute))), user, l.route)
+	if dialog != nil {
+		one = slices.Concat(one[:len(one)-len(">")], DialogParam, dialog, []byte(">"))
+	}
 	return append([][]byte{one}, routes[n:]...), true
 }
 
