@@ -71,7 +71,8 @@ func drawNumber(p *paper, r *admin.NumberRecord) {
 	p.pairs("public_number", cell{r.PublicNumber, bold}, "routing_authority", r.RoutingAuthority, "porting_state", r.PortingState, "override", cell{override, wary},
 		"number_type", r.NumberType, "original_assignee", r.OriginalAssignee, "current_serving_provider", r.CurrentServingProvider,
 		"losing_provider", r.LosingProvider, "underlying_carrier", r.UnderlyingCarrier, "customer_assignment", r.CustomerAssignment,
-		"lrn", r.LRN, "legacy_route", r.LegacyRoute, "speakops_route", r.SpeakOpsRoute, "revision", r.Revision)
+		"lrn", r.LRN, "legacy_route", r.LegacyRoute, "speakops_route", r.SpeakOpsRoute,
+		"legacy_destination", r.LegacyDestination, "speakops_destination", r.SpeakOpsDestination, "revision", r.Revision)
 }
 
 type numbersListCmd struct {

@@ -25,13 +25,13 @@ type RedisFlags struct {
 // open is the store, reached; done closes it.
 func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, done func(), err error) {
 	redis.SetLogger(&logging.VoidLogger{}) // what goes wrong is told once, by the command
-	options, prefix, lead, err := c.store(s)
+	options, prefix, storeOptions, err := c.store(s)
 	if err != nil {
 		return nil, nil, err
 	}
 	rdb := redis.NewUniversalClient(options)
 	done = func() { _ = rdb.Close() }
-	store, err = feed.NewStore(rdb, prefix, feed.StoreOptions{OverrideLead: lead})
+	store, err = feed.NewStore(rdb, prefix, storeOptions)
 	if err != nil {
 		done()
 		return nil, nil, badConfig{fmt.Errorf("--prefix: %w", err)}
@@ -43,24 +43,28 @@ func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, do
 	return store, done, nil
 }
 
-// store is how to reach Redis, below which prefix, and how far ahead overrides begin.
-func (c *RedisFlags) store(s streams) (*redis.UniversalOptions, string, time.Duration, error) {
+// store is how to reach Redis, below which prefix, and the rules for writing records.
+func (c *RedisFlags) store(s streams) (*redis.UniversalOptions, string, feed.StoreOptions, error) {
 	if c.Config == "" {
 		o, err := redisAt(c.Redis)
-		return o, c.Prefix, 3 * time.Second, err
+		return o, c.Prefix, feed.StoreOptions{OverrideLead: 3 * time.Second}, err
 	}
 	edge, _, err := load(c.Config, s.Err)
 	if err != nil {
-		return nil, "", 0, err
+		return nil, "", feed.StoreOptions{}, err
 	}
 	if edge.Redis.Mode == "embedded" {
-		return nil, "", 0, badConfig{fmt.Errorf("%s: redis.mode embedded lives only inside `sipedge dev`; name a Redis that other programs can reach", c.Config)}
+		return nil, "", feed.StoreOptions{}, badConfig{fmt.Errorf("%s: redis.mode embedded lives only inside `sipedge dev`; name a Redis that other programs can reach", c.Config)}
+	}
+	routes, err := edge.World()
+	if err != nil {
+		return nil, "", feed.StoreOptions{}, badConfig{err}
 	}
 	o, own, err := edge.Redis.WriterOptions()
 	if err == nil && !own {
 		o, err = edge.Redis.Options()
 	}
-	return server.WithBulkTimeouts(o), edge.Redis.Prefix, edge.Cutover.Lead, err
+	return server.WithBulkTimeouts(o), edge.Redis.Prefix, feed.StoreOptions{OverrideLead: edge.Cutover.Lead, Routes: &routes}, err
 }
 
 // badAddress says nothing of what --redis held: a password may be in it.

@@ -127,6 +127,8 @@ var catalogue = []Known{
 	{"no_healthy_gateway", Error, "an edge has no living gateway on a side"},
 	{"gateway_dark", Warning, "an edge has a dark gateway on a side"},
 	{"legacy_target_unsafe", Error, "from activating on the legacy route would bring calls back to us"},
+	{"destination_refused", Error, "a route does not allow a record's destination"},
+	{"destination_missing", Warning, "a shadow_did or rn_pinned route has no destination for a number, and dials the number itself"},
 	{"no_way_back", Warning, "the legacy route cannot be used after the flip"},
 	{"no_rollback_plan", Warning, "nobody has said when and how to go back"},
 	{"test_number_elsewhere", Error, "a number to be tested after the flip is not one of the order"},
@@ -142,6 +144,7 @@ var catalogue = []Known{
 	{"edge_not_ready", Error, "a member says that it is not ready"},
 	{"edge_clock_wide", Error, "a member's clock is too uncertain"},
 	{"edge_table_old", Error, "a member's table may lack what the store holds"},
+	{"edge_too_old", Error, "a member's release ignores the destinations of these numbers"},
 	{"guard_small", Error, "the fleet's guard does not cover the clocks"},
 }
 

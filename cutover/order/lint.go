@@ -49,6 +49,8 @@ type EdgeFacts struct {
 	NotReady    string                          // why, "" when it is ready
 	Health      map[routing.RouteID]RouteHealth // nil: it has told nothing yet
 	TestCarrier string                          // by which it can place test calls; "" for none
+
+	IgnoresDestinations bool // its release is older than legacy_destination and speakops_destination
 }
 
 // RouteHealth is how many gateways of a route are alive on an edge. A builtin
@@ -99,12 +101,15 @@ type linter struct {
 	at    map[string]int // name and where -> place in found
 
 	taken map[way]routing.PublicNumber // the routes these numbers take, each with one of them
+
+	hasDestination bool // one of the numbers does
 }
 
 // way is how the numbers of one record shape go on a side.
 type way struct {
 	route routing.RouteID
 	side  routing.RoutingAuthority
+	kind  destinationKind
 }
 
 func (l *linter) say(name, where, do, text string, args ...any) *Finding {

@@ -22,8 +22,9 @@ func (l *linter) take(n routing.PublicNumber, r *routing.Number) {
 		} else if id == "" {
 			id = l.f.SpeakOps
 		}
-		if _, seen := l.taken[way{id, side}]; !seen {
-			l.taken[way{id, side}] = n
+		w := way{id, side, l.destination(r, id, side)}
+		if _, seen := l.taken[w]; !seen {
+			l.taken[w] = n
 		}
 	}
 }
@@ -34,8 +35,9 @@ func (l *linter) ways() {
 	if p.Rollback.When == "" || p.Rollback.By == "" {
 		l.say("no_rollback_plan", "rollback", "write rollback: { when, by, within }", "nobody has said what must be seen to go back, and who decides")
 	}
+	rescuesChecked, healthChecked := map[*routing.Route]bool{}, map[*routing.Route]bool{}
 	for _, w := range slices.SortedFunc(maps.Keys(l.taken), func(a, b way) int {
-		return cmp.Or(cmp.Compare(a.side, b.side), cmp.Compare(a.route, b.route))
+		return cmp.Or(cmp.Compare(a.side, b.side), cmp.Compare(a.route, b.route), cmp.Compare(a.kind, b.kind))
 	}) {
 		route := l.f.Routes[w.route]
 		switch {
@@ -45,10 +47,17 @@ func (l *linter) ways() {
 		case route.Authority != w.side:
 			l.each(l.taken[w], "route_missing", string(w.route), "correct the number records", "the route belongs to %s, and records name it for %s", route.Authority, w.side)
 			continue
-		case w.side == routing.Legacy:
+		case w.side == routing.Legacy && w.kind == toPublicNumber:
 			l.legacy(route)
 		}
-		l.rescues(route)
+		if !rescuesChecked[route] {
+			rescuesChecked[route] = true
+			l.rescues(route)
+		}
+		if healthChecked[route] || w.kind == toURI { // a URI bypasses the gateways; the rehearsal probes it
+			continue
+		}
+		healthChecked[route] = true
 		for i := range l.f.Edges {
 			l.health(&l.f.Edges[i], w)
 		}
@@ -61,7 +70,7 @@ func (l *linter) legacy(route *routing.Route) {
 	if route.Target != routing.PSTNSameTN {
 		return
 	}
-	const do = "give these numbers a legacy route of type direct_sip, shadow_did or rn_pinned"
+	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route"
 	switch p := l.p; {
 	case p.Purpose == Return && l.o.PortingState.ComesToUs():
 		l.say("legacy_target_unsafe", string(route.ID), do, "pstn_same_tn dials the number itself, which still comes to us in state %s", l.o.PortingState)
@@ -141,6 +150,9 @@ func (l *linter) edge(e *EdgeFacts) {
 	}
 	if e.Health == nil {
 		return // it has just joined, and has told nothing of itself yet
+	}
+	if e.IgnoresDestinations && l.hasDestination {
+		l.say("edge_too_old", where, "upgrade it before arming", "its release ignores legacy_destination and speakops_destination, so it would dial the public number")
 	}
 	if e.Error > l.f.MaxError {
 		l.say("edge_clock_wide", where, "look at its clock samples and the way to the store", "its clock may be wrong by %s, and %s is allowed", e.Error, l.f.MaxError)

@@ -162,7 +162,7 @@ func goodFacts() Facts {
 		Now: now, Zones: time.LoadLocation, Fleet: cutover.Fleet{Guard: time.Second, Lead: 3 * time.Second, PrepareTimeout: 5 * time.Second},
 		MaxError: 250 * time.Millisecond, MaxTableAge: 15 * time.Minute, MaxHeartbeat: 5 * time.Second,
 		Routes: map[routing.RouteID]*routing.Route{
-			"legacy-main":   {ID: "legacy-main", Authority: routing.Legacy},
+			"legacy-main":   {ID: "legacy-main", Authority: routing.Legacy, Gateways: make([]routing.Gateway, 1)},
 			"speakops-main": {ID: "speakops-main", Authority: routing.SpeakOps},
 		},
 		Legacy: "legacy-main", SpeakOps: "speakops-main",
@@ -360,6 +360,8 @@ func (s *story) record(f []string) error {
 			r.UnderlyingCarrier = routing.CarrierID(v)
 		case "customer_assignment":
 			r.CustomerAssignment = routing.CustomerID(v)
+		case "legacy_destination":
+			r.LegacyDestination = routing.Destination(v)
 		case "legacy_route":
 			r.LegacyRoute = routing.RouteID(v)
 		case "override":
@@ -418,6 +420,8 @@ func (s *story) edge(f []string) (err error) {
 				e.Heartbeat = s.f.Now.Add(-d)
 			case "notready":
 				e.NotReady = v
+			case "old":
+				e.IgnoresDestinations = true
 			case "off":
 				e.Off = true
 			case "joined": // and no heartbeat since

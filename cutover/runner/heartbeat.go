@@ -45,6 +45,8 @@ type Beat struct {
 	// Indexes is true if the edge updates the document index when it writes a document.
 	// Earlier releases do not, so the other edges scan for their writes.
 	Indexes bool `json:"indexes_documents,omitempty"`
+	// Destinations is true if the edge routes by legacy_destination and speakops_destination.
+	Destinations bool `json:"destinations,omitempty"`
 
 	// From other rooms.
 	Version  string           `json:"version,omitempty"`
@@ -141,7 +143,7 @@ func (h *heartbeat) Beat() Beat {
 	c, pair := h.opts.Clock.Status(), h.Pair()
 	b := Beat{
 		Edge: h.Self(), At: h.opts.Clock.Now().Mid().UTC(), Generation: *h.promised.Load(), ClockError: c.Error, ClockOffset: c.Offset, ClockShown: c.Shown,
-		Trip: h.pace.slowest(), Fsync: h.storage.fsync.slowest(), Indexes: true,
+		Trip: h.pace.slowest(), Fsync: h.storage.fsync.slowest(), Indexes: true, Destinations: true,
 	}
 	b.Serving, b.Why = h.Serves()
 	b.Spread = h.spread.Load()

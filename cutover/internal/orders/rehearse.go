@@ -57,7 +57,8 @@ type RehearserConfig struct {
 	Clock      Clock
 	Self       func() cutover.MemberID
 	World      func() routing.World
-	TestCall   TestCaller // may be nil
+	TestCall   TestCaller        // may be nil
+	Probe      DestinationProber // may be nil
 }
 
 // Rehearser runs rehearsals: every edge routes every number of a cutover around its flip and places
@@ -209,11 +210,16 @@ func (r *Rehearser) simulate(ctx context.Context, inv *invitation, stage *order.
 	w.Schedules = func(n routing.PublicNumber) (routing.Schedule, bool) {
 		return routing.Schedule{Committed: &timeline}, o.Numbers.Has(n)
 	}
-	view, used, expected := simulatedWorld{&w, r.cfg.Clock.Now()}, map[*routing.Route]bool{}, order.Askings(p, inv.At)
+	view, used, expected := simulatedWorld{&w, r.cfg.Clock.Now()}, map[callPath]bool{}, order.Askings(p, inv.At)
 	for _, when := range []string{"before", "at", "after"} {
 		stage.Asked = append(stage.Asked, decideAll(view, o, when, expected[when].At, expected[when].Holder, used))
 	}
-	for route := range used {
+	stage.Probes = probeDestinations(ctx, r.cfg.Probe, used)
+	for path := range used {
+		if path.uri != "" {
+			continue
+		}
+		route := path.route
 		for _, g := range route.Gateways {
 			probe := order.Probe{Route: route.ID, Gateway: g.ID, Alive: w.Health == nil || w.Health(g.Index)}
 			if !probe.Alive {
@@ -248,13 +254,13 @@ func (r *Rehearser) placeTestCalls(ctx context.Context, o *order.Order, p *order
 }
 
 // decideAll routes every number of o at one time and compares the result with holder. It adds the
-// routes taken to used.
-func decideAll(view routing.View, o *order.Order, when string, at time.Time, holder routing.RoutingAuthority, used map[*routing.Route]bool) order.Asking {
+// paths taken to used.
+func decideAll(view routing.View, o *order.Order, when string, at time.Time, holder routing.RoutingAuthority, used map[callPath]bool) order.Asking {
 	result := order.Asking{When: when}
 	for _, n := range o.Numbers {
 		switch d := routing.Decide(view, routing.Around(at, 0), routing.Call{To: n}); {
 		case d.Kind == routing.KindRoute && d.Authority == holder:
-			used[d.Route] = true
+			used[pathOf(&d)] = true
 			result.Right++
 		case d.Kind == routing.KindRefuse && holder == routing.AuthorityNone:
 			result.Right++

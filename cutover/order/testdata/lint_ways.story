@@ -8,18 +8,18 @@ lint ->
 edge all legacy=2/2 speakops=1/1
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give these numbers a legacy route of type direct_sip, shadow_did or rn_pinned, or plan without a way back
+	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route, or plan without a way back
 plan rollback=null
 lint ->
-	warning no_way_back at legacy-main: pstn_same_tn cannot be used from activating on: there is no rollback and no fallback; give these numbers a legacy route of type direct_sip, shadow_did or rn_pinned
+	warning no_way_back at legacy-main: pstn_same_tn cannot be used from activating on: there is no rollback and no fallback; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route
 	warning no_rollback_plan at rollback: nobody has said what must be seen to go back, and who decides; write rollback: { when, by, within }
 plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
-	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give these numbers a legacy route of type direct_sip, shadow_did or rn_pinned, or plan without a way back
+	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route, or plan without a way back
 	warning no_rollback_plan at rollback: nobody has said what must be seen to go back, and who decides; write rollback: { when, by, within }
 	warning no_rescue_route at legacy-main: the plan counts on a rescue that this route does not allow; allow the rescue on the route, or do not count on it
 	warning no_rescue_route at speakops-main: the plan counts on a rescue that this route does not allow; allow the rescue on the route, or do not count on it
-route legacy-main target=shadow_did rescue
+route legacy-main target=direct_sip rescue
 plan rescue={"early_disconnect":true}
 plan rollback={"when":"calls fail","by":"bo","within":"4h"}
 lint ->

@@ -17,4 +17,4 @@ record +12025550101 porting_state=snapback_pending routing_authority=speakops
 record +12025550102 porting_state=snapback_pending routing_authority=speakops
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe at legacy-main: pstn_same_tn dials the number itself, which still comes to us in state snapback_pending; give these numbers a legacy route of type direct_sip, shadow_did or rn_pinned
+	error legacy_target_unsafe at legacy-main: pstn_same_tn dials the number itself, which still comes to us in state snapback_pending; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route

@@ -64,7 +64,7 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.linter = &orders.Linter{Orders: f.orders.Orders(), Table: o.Table, Chain: o.Chain, Fleet: o.Runner, World: o.World, InCutover: o.Runner.In, Binding: f.links.Binding,
 		MaxClockError: orDefault(o.MaxError, 250*time.Millisecond), MaxTableAge: orDefault(o.MaxTableAge, 10*time.Second)}
 	f.rehearser = orders.NewRehearser(store, orders.RehearserConfig{GetCutover: f.orders.GetCutover, Lint: f.linter.Lint, Chain: o.Chain, Clock: o.Clock,
-		Self: o.Runner.Self, World: o.World, TestCall: o.TestCall})
+		Self: o.Runner.Self, World: o.World, TestCall: o.TestCall, Probe: o.ProbeDestination})
 
 	f.changes = change.New(store, change.Config{Orders: f.orders, Rehearsals: f.rehearser.Rehearsals(), Lint: f.linter.Lint, Fleet: o.Runner, Chain: o.Chain, Clock: o.Clock})
 	f.sweeper = &change.Sweeper{Service: f.changes, Adopt: f.records.Adopt, Interval: o.Every,

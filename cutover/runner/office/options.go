@@ -29,6 +29,9 @@ type Options struct {
 	Bus *admin.Bus
 	// Writer writes number records (nil: this edge may not).
 	Writer *feed.Store
+	// ProbeDestination checks during a rehearsal that a SIP URI destination responds (nil: not checked).
+	ProbeDestination func(context.Context, routing.RouteID, routing.Destination) error
+
 	// TestCall places a tagged call to one side of a number during a rehearsal. An error means that
 	// no call was placed (nil: none is).
 	TestCall func(context.Context, routing.PublicNumber, routing.RoutingAuthority) (order.TestCall, error)

@@ -181,8 +181,8 @@ func routesIn(paths []string, prefix string) (map[routing.PublicNumber]ownRoutes
 			return nil, err
 		}
 		_, err = snapshot.Decode(f, prefix, func(e routing.Entry) {
-			if n := e.Number(); n.LegacyRoute != "" || n.SpeakOpsRoute != "" {
-				own[n.PublicNumber] = ownRoutes{n.LegacyRoute, n.SpeakOpsRoute}
+			if n := e.Number(); n.LegacyRoute != "" || n.SpeakOpsRoute != "" || e.Destinations != (routing.Destinations{}) {
+				own[n.PublicNumber] = ownRoutes{n.LegacyRoute, n.SpeakOpsRoute, e.Destinations}
 			}
 		})
 		f.Close()

@@ -6,8 +6,11 @@ import (
 	"github.com/speakops/sipedge/routing"
 )
 
-// ownRoutes are those that a number's record names instead of the defaults.
-type ownRoutes struct{ legacy, speakops routing.RouteID }
+// ownRoutes are those that a number's record names instead of the defaults, and its destinations.
+type ownRoutes struct {
+	legacy, speakops routing.RouteID
+	destinations     routing.Destinations
+}
 
 // past is what was known of one number when a call to it was decided. It implements
 // routing.View.
@@ -55,6 +58,7 @@ func (p *past) recall(r *record, own ownRoutes) (c routing.Call, ok bool) {
 	p.number = routing.Number{
 		PublicNumber: r.Number, NumberType: r.Type, PortingState: r.State, RoutingAuthority: r.Holder, CustomerAssignment: r.Customer,
 		LegacyRoute: own.legacy, SpeakOpsRoute: own.speakops,
+		LegacyDestination: own.destinations.Legacy, SpeakOpsDestination: own.destinations.SpeakOps,
 	}
 	before := r.interval().Earliest.Add(-time.Second)
 	switch r.Because {
@@ -78,7 +82,7 @@ func (p *past) recall(r *record, own ownRoutes) (c routing.Call, ok bool) {
 		p.number.Override = overrideOf(r) // the block that it passed
 	case routing.LoopGuard:
 		p.number.RoutingAuthority, c.Forced = routing.Legacy, r.Forced
-	case routing.TestOverride, routing.NoRoute, routing.WrongRoute, routing.PSTNComesBack:
+	case routing.TestOverride, routing.NoRoute, routing.WrongRoute, routing.PSTNComesBack, routing.DestinationRefused, routing.DestinationLoop:
 		p.number.RoutingAuthority, c.Forced, p.guessed = usual(r.State), r.Forced, true
 	case routing.Record, routing.PortPending, routing.PortActive, routing.PortSuspended, routing.PortCancelled, routing.PortOut,
 		routing.SnapbackWaits, routing.SnappedBackTo, routing.RecordOverState, routing.NoAuthority:

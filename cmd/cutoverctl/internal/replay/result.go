@@ -14,6 +14,8 @@ type side struct {
 	Side    string          `json:"side"` // legacy, speakops, none
 	Route   routing.RouteID `json:"route,omitempty"`
 	Because routing.Because `json:"because"`
+
+	Destination routing.Destination `json:"destination,omitempty"`
 }
 
 // same says that a call goes the same way; the reason counts only where it goes nowhere. A
@@ -32,18 +34,21 @@ func (s side) String() string {
 	case s.Route != "":
 		text += " by " + string(s.Route)
 	}
+	if s.Destination != "" {
+		text += " to " + string(s.Destination)
+	}
 	return text + " (" + string(s.Because) + ")"
 }
 
 func sideOf(d routing.Decision) side {
 	s := side{Side: d.Authority.String(), Because: d.Because}
 	if d.Route != nil {
-		s.Route = d.Route.ID
+		s.Route, s.Destination = d.Route.ID, d.Destination()
 	}
 	return s
 }
 
-func recordedSide(r *record) side { return side{r.Holder.String(), r.Route, r.Because} }
+func recordedSide(r *record) side { return side{r.Holder.String(), r.Route, r.Because, r.Destination} }
 
 // Result is what a replay has found.
 type Result struct {

@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"fmt"
 	"net/netip"
 
 	"github.com/speakops/sipedge/configs"
@@ -18,26 +17,11 @@ type Setup struct {
 
 // SetupOf reads a configuration. The routes are those that an edge makes of it.
 func SetupOf(c *configs.Edge) (*Setup, error) {
-	s := &Setup{routes: map[routing.RouteID]*routing.Route{}, trunks: map[routing.TrunkID]*configs.Trunk{}}
-	gateways := 0
-	for i := range c.Routes {
-		r := &c.Routes[i]
-		one := &routing.Route{ID: routing.RouteID(r.ID), Builtin: r.Builtin, Rescue: r.Rescue.CPS > 0}
-		if err := one.Authority.UnmarshalText([]byte(r.Authority)); err != nil {
-			return nil, fmt.Errorf("route %s: %w", r.ID, err)
-		}
-		if r.Target != "" {
-			if err := one.Target.UnmarshalText([]byte(r.Target)); err != nil {
-				return nil, fmt.Errorf("route %s: %w", r.ID, err)
-			}
-		}
-		for _, g := range r.Gateways {
-			one.Gateways = append(one.Gateways, routing.Gateway{ID: routing.GatewayID(g.ID), Index: gateways, Priority: g.Priority, Weight: g.Weight})
-			gateways++
-		}
-		s.routes[one.ID] = one
+	w, err := c.World()
+	if err != nil {
+		return nil, err
 	}
-	s.legacy, s.speakops = s.routes[routing.RouteID(c.Defaults.Legacy)], s.routes[routing.RouteID(c.Defaults.SpeakOps)]
+	s := &Setup{routes: w.Routes, legacy: w.Legacy, speakops: w.SpeakOps, trunks: map[routing.TrunkID]*configs.Trunk{}}
 	for i := range c.Trunks {
 		t := &c.Trunks[i]
 		s.trunks[routing.TrunkID(t.ID)] = t

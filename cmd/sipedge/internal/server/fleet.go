@@ -76,7 +76,7 @@ func (m *member) openOffice(cfg *configs.Edge, table *routing.Table, writer *fee
 	}
 	m.office, err = office.New(office.Options{
 		Runner: m.runner, Chain: m.ledger, Clock: m.clock, Table: table, Log: log, World: m.edge.World, Bus: bus, Writer: writer,
-		TestCall: caller.rehearse, Listen: caller.probe, Carrier: caller,
+		TestCall: caller.rehearse, Listen: caller.probe, Carrier: caller, ProbeDestination: m.edge.ProbeDestination,
 		Calls: m.tracker.Calls, Past: traffic.History{Dir: recordsDir(cfg)}.Count, Messages: messages,
 		Carriers: carriersOf(cfg), CarrierPoll: cfg.Carriers.Poll,
 		SecondPerson: cfg.Cutover.RequireSecondPerson, MaxError: cfg.Clock.MaxError, SettleGrace: cfg.Cutover.SettleGrace,

@@ -8,6 +8,7 @@ import (
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/feed"
+	"github.com/speakops/sipedge/sipedge"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -22,13 +23,13 @@ func WithBulkTimeouts(o *redis.UniversalOptions) *redis.UniversalOptions {
 
 // openNumberWriter returns the store for writing number records, or nil if redis.writer is
 // not configured. The returned function closes its connections.
-func openNumberWriter(cfg *configs.Edge) (*feed.Store, func(), error) {
+func openNumberWriter(cfg *configs.Edge, routes feed.Routes) (*feed.Store, func(), error) {
 	options, configured, err := cfg.Redis.WriterOptions()
 	if err != nil || !configured {
 		return nil, func() {}, err
 	}
 	rdb := redis.NewUniversalClient(WithBulkTimeouts(options))
-	s, err := feed.NewStore(rdb, cfg.Redis.Prefix, feed.StoreOptions{OverrideLead: cfg.Cutover.Lead})
+	s, err := feed.NewStore(rdb, cfg.Redis.Prefix, feed.StoreOptions{OverrideLead: cfg.Cutover.Lead, Routes: routes})
 	if err != nil {
 		_ = rdb.Close()
 		return nil, nil, err
@@ -42,4 +43,12 @@ func numberResources(table *routing.Table, numbers *feed.Feed, writer *feed.Stor
 		return []admin.Resource{admin.NumbersIn(table, nil), admin.LostIn(numbers, nil)}
 	}
 	return []admin.Resource{admin.NumbersIn(table, writer), admin.LostIn(numbers, writer)}
+}
+
+// currentRoutes looks up routes in the configuration of the latest reload.
+type currentRoutes struct{ edge *sipedge.Edge }
+
+func (c currentRoutes) Route(id routing.RouteID, side routing.RoutingAuthority) *routing.Route {
+	w := c.edge.World()
+	return w.Route(id, side)
 }

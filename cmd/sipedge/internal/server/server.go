@@ -138,7 +138,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	reloader.current.Store(cfg)
 	caller := newTestCaller(reloader.current.Load, member.clock)
 	bus := admin.NewBus()
-	writer, closeWriter, err := openNumberWriter(cfg)
+	writer, closeWriter, err := openNumberWriter(cfg, currentRoutes{edge})
 	if err != nil {
 		return ConfigError{err}
 	}
