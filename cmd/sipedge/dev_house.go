@@ -53,7 +53,7 @@ func (c *devCmd) furnish(ctx context.Context, h *house) (err error) {
 	if err := demo.Fill(ctx, rdb, demo.Prefix, known, time.Now()); err != nil {
 		return err
 	}
-	for _, name := range []string{demo.LegacyA, demo.LegacyB, demo.SpeakOpsA} {
+	for _, name := range []string{demo.LegacyA, demo.LegacyB, demo.SpeakOpsA, demo.Carrier} {
 		g, err := demo.OpenGateway(name, c.Listen.Addr(), demo.MannerOf(known))
 		if err != nil {
 			return err

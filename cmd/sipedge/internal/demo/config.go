@@ -45,8 +45,13 @@ func (s Site) yaml() string {
 	if ip := s.Listen.Addr(); !ip.IsLoopback() {
 		sources += fmt.Sprintf(", %q", ip) // phones on this machine call from it
 	}
-	gateways := map[bool]string{}
+	gateways, pstn := map[bool]string{}, ""
 	for i, g := range s.Gateways {
+		if g.Name() == Carrier {
+			pstn = fmt.Sprintf("\n  - { id: legacy-pstn, authority: legacy, target: shadow_did, gateways: [ { id: %s, uri: \"sip:%s\", auth: { username: %s, password: %s } } ] }",
+				Carrier, g.Addr(), carrierUsername, carrierPassword)
+			continue
+		}
 		ours := g.Name() == SpeakOpsA
 		gateways[ours] += fmt.Sprintf("\n      - { id: %s, uri: \"sip:%s\", priority: %d }", g.Name(), g.Addr(), i+1)
 	}
@@ -60,7 +65,7 @@ func (s Site) yaml() string {
 	}
 	return strings.NewReplacer(
 		"NAME", s.ID, "BEGIN", cutover, "WRITER", writer, "PEOPLE", people, "LISTEN", s.Listen.String(), "MEDIA", s.Listen.Addr().String(), "PORTS", s.mediaPorts(), "ADMIN", s.Admin.String(), "DATA", strings.ReplaceAll(s.DataDir, "'", "''"), "REDIS", s.Redis, "PREFIX", Prefix,
-		"SOURCES", sources, "KEY", s.TokenKey, "LEGACY", gateways[false], "SPEAKOPS", gateways[true],
+		"SOURCES", sources, "KEY", s.TokenKey, "LEGACY", gateways[false], "SPEAKOPS", gateways[true], "PSTN", pstn,
 	).Replace(config)
 }
 
@@ -96,7 +101,7 @@ routes:
     authority: speakops
     ring_timeout: 20s
     gateways:SPEAKOPS
-  - { id: lines, authority: speakops, builtin: testline }
+  - { id: lines, authority: speakops, builtin: testline }PSTN
 defaults: { legacy: legacy-main, speakops: speakops-main }
 limits: { per_number: { cps: 0, concurrent: 0 } }
 media: { address: "MEDIA", ports: PORTS }   # of test lines

@@ -197,7 +197,11 @@ func (g *Gateway) handle(s *sipgo.Server) {
 			}
 		}
 	}
-	s.OnInvite(on(g.invite))
+	if g.name == Carrier {
+		s.OnInvite(on(g.asCarrier(g.invite)))
+	} else {
+		s.OnInvite(on(g.invite))
+	}
 	for _, method := range []sip.RequestMethod{sip.ACK, sip.BYE, sip.PRACK, sip.UPDATE, sip.INFO, sip.OPTIONS} {
 		s.OnRequest(method, on(g.inside))
 	}

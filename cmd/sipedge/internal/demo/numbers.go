@@ -33,6 +33,7 @@ type Number struct {
 	CurrentServingProvider, UnderlyingCarrier string
 	CustomerAssignment                        string
 	Override, OverrideReason                  string
+	LegacyRoute, LegacyDestination            string
 	Manners                                   map[string]Manner // by gateway; Answers where nothing is said
 	Happens                                   string            // one line for people
 }
@@ -61,6 +62,7 @@ func Numbers() []Number {
 	}
 	return []Number{
 		with(legacy, AnsweredByLegacy, "legacy answers, a low tone", nil),
+		with(legacy, "+12025550101", "legacy, by a shadow number", func(n *Number) { n.LegacyRoute, n.LegacyDestination = "legacy-pstn", "+12025550177" }),
 		with(legacy, "+12025550102", "legacy answers until active", func(n *Number) { n.PortingState, n.CustomerAssignment = "armed", "acme" }),
 		with(ours, AnsweredBySpeakOps, "SpeakOps answers, 3 notes", nil),
 		with(ours, "+12025550121", "SpeakOps answers", func(n *Number) { n.PortingState = "ported" }),
@@ -125,7 +127,7 @@ func table(numbers []Number, now time.Time) []byte {
 	w := csv.NewWriter(&b)
 	// A csv.Writer keeps its first error, and a bytes.Buffer has none.
 	_ = w.Write([]string{"public_number", "number_type", "porting_state", "routing_authority", "current_serving_provider", "underlying_carrier",
-		"customer_assignment", "override", "override_from", "override_until", "override_reason", "override_author"})
+		"customer_assignment", "override", "override_from", "override_until", "override_reason", "override_author", "legacy_route", "legacy_destination"})
 	for _, n := range numbers {
 		from, until, author := "", "", ""
 		if n.Override != "" {
@@ -135,7 +137,7 @@ func table(numbers []Number, now time.Time) []byte {
 			until, author = now.Add(overridesLast).UTC().Format(time.RFC3339), "sipedge dev"
 		}
 		_ = w.Write([]string{n.PublicNumber, n.NumberType, n.PortingState, n.RoutingAuthority, n.CurrentServingProvider, n.UnderlyingCarrier,
-			n.CustomerAssignment, n.Override, from, until, n.OverrideReason, author})
+			n.CustomerAssignment, n.Override, from, until, n.OverrideReason, author, n.LegacyRoute, n.LegacyDestination})
 	}
 	w.Flush()
 	return b.Bytes()
