@@ -3,6 +3,7 @@ package docstore
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -111,7 +112,9 @@ func (s *Store) work(ctx context.Context, w Worker) error {
 		}
 		pass := &Pass{lease: holder, spawn: spawn}
 		err := w.Run(ctx, pass)
-		s.log.Failure("background job failed", err, "job", w.Name)
+		if ctx.Err() == nil && !notReady(err) {
+			s.log.Failure("background job failed", err, "job", w.Name)
+		}
 		if err != nil {
 			pass.At(s.Now().Add(s.cfg.Retry))
 		}
@@ -200,4 +203,12 @@ func (h *leaseHolder) release() {
 	if doc, err := h.store.leases.Get(ctx, h.name); err == nil && doc.Value.Owner == string(h.store.cfg.Edge.Self()) {
 		_ = h.store.leases.Delete(ctx, doc, ledger.Note{}) // otherwise it expires
 	}
+}
+
+// notReady reports whether err means that the store is not initialized or still recovering. Every
+// job fails then, as it does briefly at a first start, and the runner already reports the cause.
+func notReady(err error) bool {
+	_, empty := errors.AsType[*ledger.EmptyError](err)
+	_, recovering := errors.AsType[*ledger.UnrecoveredError](err)
+	return empty || recovering
 }
