@@ -129,7 +129,11 @@ func (k *Keeper) ask(m *member, p *probe, t Target, index int, timeout time.Dura
 		} else {
 			p.close = time.Now().Add(closeAgain)
 		}
-		m.step(health.Probed{Addr: addrOf(&t), Code: code, Unauthorized: unauthorized}, told(t, code, err), time.Now())
+		var outcome health.Event = health.Probed{Addr: addrOf(&t), Code: code}
+		if unauthorized {
+			outcome = health.ProbeRejected{Addr: addrOf(&t), Code: code}
+		}
+		m.step(outcome, told(t, code, err), time.Now())
 		m.refresh()
 	}
 	m.mu.Unlock()

@@ -47,16 +47,15 @@ func (a *Address) score(now time.Time) int {
 	return probeWeight*a.missed + a.faults
 }
 
-func (a *Address) probed(p Probed, set Settings, now time.Time) {
-	code := p.Code
-	a.LastProbe, a.LastCode = now, code
-	if p.Unauthorized {
-		a.good = 0
-		if a.State != Dark || a.Reason != CredentialsRejected {
-			a.become(Dark, CredentialsRejected, now)
-		}
-		return
+func (a *Address) probeRejected(code int, now time.Time) {
+	a.LastProbe, a.LastCode, a.good = now, code, 0
+	if a.State != Dark || a.Reason != CredentialsRejected {
+		a.become(Dark, CredentialsRejected, now)
 	}
+}
+
+func (a *Address) probed(code int, set Settings, now time.Time) {
+	a.LastProbe, a.LastCode = now, code
 	if !Proves(code) {
 		a.good = 0
 		a.missed = min(a.missed+1, set.Fall)

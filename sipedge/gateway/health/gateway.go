@@ -43,7 +43,12 @@ func (g *Gateway) Step(ev Event, now time.Time, out []Change) []Change {
 		if !g.set.Probed {
 			return out // asked before probing was switched off; none would ever bring it back
 		}
-		out, why = g.one(ev.Addr, out, why, func(a *Address) { a.probed(ev, g.set, now) })
+		out, why = g.one(ev.Addr, out, why, func(a *Address) { a.probed(ev.Code, g.set, now) })
+	case ProbeRejected:
+		if !g.set.Probed {
+			return out
+		}
+		out, why = g.one(ev.Addr, out, why, func(a *Address) { a.probeRejected(ev.Code, now) })
 	case Called:
 		out, why = g.one(ev.Addr, out, why, func(a *Address) { a.called(ev.Outcome, g.set, now) })
 	case Tick:

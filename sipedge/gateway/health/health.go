@@ -104,9 +104,10 @@ type Event interface{ event() }
 type Probed struct {
 	Addr Addr
 	Code int
-	// Unauthorized means that the probe's credentials were rejected.
-	Unauthorized bool
 }
+
+// ProbeRejected is the outcome of a probe whose credentials were rejected.
+type ProbeRejected Probed
 
 // Called is what one attempt of a call found out about an address.
 type Called struct {
@@ -151,6 +152,8 @@ func (Found) event()      {}
 func (Lost) event()       {}
 func (Configured) event() {}
 func (Tick) event()       {}
+
+func (ProbeRejected) event() {}
 
 // Change is one change of state. Addr is the zero Addr when the gateway as a
 // whole changed and has not exactly one address.
