@@ -221,7 +221,7 @@ func (g *region) describe() string {
 	o := g.first
 	example := quoted(o.text)
 	if o.First != 0 {
-		example = o.Span.String()
+		example = o.String()
 	}
 	text := fmt.Sprintf("%s has %d phone numbers that are not read, such as %s", g.place, g.count, example)
 	if g.count == 1 {

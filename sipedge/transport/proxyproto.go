@@ -25,7 +25,7 @@ func (l *Layer) admitProxied(i uint8, nc net.Conn, balancer netip.AddrPort) {
 	}
 	l.wg.Go(func() {
 		stop := context.AfterFunc(l.ctx, func() { nc.Close() })
-		nc.SetReadDeadline(time.Now().Add(l.o.ReadTimeout))
+		_ = nc.SetReadDeadline(time.Now().Add(l.o.ReadTimeout)) // if it fails, so does the read
 		client, err := readProxyHeader(nc)
 		stop()
 		l.conns.caps.leave(pending)
