@@ -88,16 +88,20 @@ func TestBeforeTheFirstLoadNothingIsFresh(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	if err := f.Follow(ctx); err != nil {
+	followed := make(chan error, 1)
+	go func() { followed <- f.Follow(ctx) }()
+	eventually(t, "the store is reported as away", func() bool { return f.Stats().Away != nil })
+	cancel()
+	if err := <-followed; err != nil {
 		t.Fatalf("Follow: %v", err)
 	}
 	_, confirmed := fresh.Confirmed()
 	if f.Loaded() || !f.Stale(1000*time.Hour) || confirmed || !f.FreshAt().IsZero() {
 		t.Fatal("an empty table passes for a loaded one")
 	}
-	if err := f.Wait(ctx); !errors.Is(err, context.DeadlineExceeded) {
+	if err := f.Wait(ctx); !errors.Is(err, context.Canceled) {
 		t.Fatalf("Wait: %v", err)
 	}
 	var away *AwayError

@@ -85,16 +85,16 @@ func TestResponsesInDocumentedShapes(t *testing.T) {
 		"twilio/new number status": {twilioBody("In Progress", `"port_in_phone_number_status":"Parked"`), []string{"local submitted", `unknown number status "Parked"`}},
 		"twilio/new kind of date":  {twilioBody("In Progress", pending+`"port_date":"next week"`), []string{"local submitted", `unknown FOC date "next week"`}},
 
-		"sinch/GMT":                  {sinchBody("GMT", confirmed), []string{"window 03-03T16:00 to 03-03T21:00", "binding &{[] 1}"}},
+		"sinch/GMT":                  {sinchBody("GMT", confirmed), []string{"window 03-03T16:00 to 03-03T21:00", "binding &{[] 1 []}"}},
 		"sinch/port time as focDate": {sinchBody("US/Pacific", `"status":"CONFIRMED","focDate":"2026-07-03T00:00:00Z"`), []string{"window 07-02T23:00 to 07-03T04:00"}},
 		"sinch/new zone":             {sinchBody("US/Hawaii", confirmed), []string{"window 03-03T05:00 to 03-04T04:59", `unknown time zone "US/Hawaii"`}},
 		"sinch/excluded": {sinchBody("GMT", confirmed, `"status":"EXCLUDED","exclusionReason":"pending order at the losing carrier"`),
 			[]string{"local foc_confirmed", "removed +12025550101: pending order at the losing carrier"}},
 		"sinch/trunk and fax": {sinchBody("GMT", confirmed+`,"voiceConfiguration":{"type":"EST","trunkId":"T1"},"features":{"e911":{"streetNum":"12","streetInfo":"Main St","city":"Springfield"}}`,
-			confirmed+`,"voiceConfiguration":{"type":"FAX","serviceId":"F1"}`), []string{"binding &{[T1] 1}", "e911 ordered only 1 of 2 numbers: 12 Main St Springfield"}},
+			confirmed+`,"voiceConfiguration":{"type":"FAX","serviceId":"F1"}`), []string{"binding &{[T1] 1 []}", "e911 ordered only 1 of 2 numbers: 12 Main St Springfield"}},
 
 		"bandwidth/midnight UTC": {bandwidthBody("FOC", "+12025550100", "<ActualFocDate>2026-03-03T00:00:00Z</ActualFocDate><SiteId>1</SiteId><PeerId>2</PeerId>"),
-			[]string{"window 03-02T23:00 to 03-04T04:59", "binding &{[2] 0}"}},
+			[]string{"window 03-02T23:00 to 03-04T04:59", "binding &{[2] 0 []}"}},
 		"bandwidth/offset": {bandwidthBody("FOC", "2025550100", "<ActualFocDate>2026-03-03T13:00:00-0500</ActualFocDate>"), []string{"window 03-03T17:00 to 03-03T22:00"}},
 		"bandwidth/toll-free errors": {bandwidthBody("INVALID_TFNS", "+18005550100", "<TollFreeValidationErrors><ErrorList><Error><Code>7642</Code><Description>Spare.</Description>"+
 			"<TelephoneNumbers><Tn>+18005550100</Tn></TelephoneNumbers></Error><Error><Code>7643</Code></Error></ErrorList></TollFreeValidationErrors>"),
@@ -102,7 +102,7 @@ func TestResponsesInDocumentedShapes(t *testing.T) {
 		"bandwidth/wireless": {bandwidthBody("SUBMITTED", "+12025550100", "<LosingCarrierIsWireless>true</LosingCarrierIsWireless>"), []string{"= mobile submitted"}},
 
 		"telnyx/no connection": {telnyxBody(`"status":{"value":"submitted"},"phone_number_configuration":{"connection_id":null,"emergency_address_id":"e-1"}`),
-			[]string{"binding &{[] 1}", "e911 ordered emergency address e-1"}},
+			[]string{"binding &{[] 1 []}", "e911 ordered emergency address e-1"}},
 		"telnyx/new status":    {telnyxBody(`"status":{"value":"asleep","details":[{"code":"X","description":"audit"}]}`), []string{"local draft", `unknown status "asleep"`, "X: audit"}},
 		"telnyx/changed field": {telnyxBody(`"support_key":{"v":2},"added":1,"status":{"value":"submitted"}`), []string{"local submitted", `unknown object in field "data.support_key"`}},
 	} {

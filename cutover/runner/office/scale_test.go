@@ -240,6 +240,13 @@ func TestWritesOfAnEarlierReleaseAreFound(t *testing.T) {
 	h.until("the index to be complete", func() bool { return h.rdb.HExists(t.Context(), keyPrefix+"state", "doc_indexed_at").Val() })
 	beat := func() { h.must(h.o.Chain.Beat(t.Context(), "old~1", []byte(`{"serving":true}`))) }
 	copied := func(id string) bool { beat(); return h.copies().Documents["orders"][id].Revision != 0 }
+	// Startup may reindex twice. Further passes show that the edge has seen the heartbeat.
+	passes := map[string]bool{}
+	h.until("continuous reindexing", func() bool {
+		beat()
+		passes[h.rdb.HGet(t.Context(), keyPrefix+"state", "doc_indexed_at").Val()] = true
+		return len(passes) > 3
+	})
 
 	h.writesUnindexed("orders", "o-2", h.orderText("o-2", routing.Submitted))
 	h.until("the workers to find the order", func() bool { return copied("o-2") })

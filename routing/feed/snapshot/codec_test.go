@@ -150,13 +150,13 @@ func TestMovedFramesAreRefused(t *testing.T) {
 
 func TestForeignFilesAreRefusedByName(t *testing.T) {
 	var newer bytes.Buffer
-	(&frames{to: &newer}).write(kindHead, append(binary.AppendUvarint([]byte(magic), Version+1), "something else"...))
+	(&frames{to: &newer}).write(kindHead, append(binary.AppendUvarint([]byte(magic), currentVersion+1), "something else"...))
 	var other bytes.Buffer
 	(&frames{to: &other}).write(kindHead, []byte("another program's words"))
 	h := head()
 	h.Prefix = "elsewhere"
 	for want, file := range map[string][]byte{
-		"version 2":                 newer.Bytes(),
+		"version 3":                 newer.Bytes(),
 		"no snapshot of numbers":    other.Bytes(),
 		`redis prefix "elsewhere"`:  encoded(t, h, filled(3)),
 		"a checksum does not match": []byte("PK\x03\x04 and whatever comes after it"),
