@@ -119,9 +119,7 @@ func TestComparingWhileNumbersChange(t *testing.T) {
 	rdb := client(t, startServer(t).addr)
 	s := store(t, rdb)
 	fill(t, s, 0, 100)
-	o := brisk
-	o.Check = 500 // the default for a table this small is too slow to collide with the writers
-	f, _ := following(t, rdb, o)
+	f, _ := following(t, rdb, brisk)
 	loaded(t, f)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup

@@ -14,7 +14,7 @@ import (
 )
 
 // brisk makes faults show soon.
-var brisk = Options{Block: 50 * time.Millisecond, Poll: 100 * time.Millisecond, Patience: 300 * time.Millisecond, MaxPause: 300 * time.Millisecond}
+var brisk = Options{Check: 500, Block: 50 * time.Millisecond, Poll: 100 * time.Millisecond, Patience: 300 * time.Millisecond, MaxPause: 300 * time.Millisecond}
 
 func holds(table *routing.Table, n routing.Number) func() bool {
 	return func() bool {
