@@ -95,7 +95,7 @@ func (lr *lateResponses) handle(f transport.Flow, m *message.Message, raw rewrit
 				answered = r.Answered
 			}
 			seal.Answered = uint32(answered.Unix())
-			lr.shard.dialogs.noteRepeatedAnswer(t.Call, m, now)
+			lr.shard.dialogs.noteRepeatedAnswer(t.Call, m, lr.shard.edge.wall(now).Sub(answered), now)
 		}
 		trunk := top.trunkByHash[t.Trunk]
 		body := lr.shard.media.hidden(trunk, f, m)

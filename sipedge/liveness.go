@@ -77,12 +77,17 @@ func (l *liveness) confirm(party int) {
 	}
 }
 
-// noteRepeatedAnswer records a retransmission of the 2xx that established a dialog. After a restart
-// it is the only sign that the ACK is still missing.
-func (ds *dialogTable) noteRepeatedAnswer(id callID, m *message.Message, now call.Instant) {
-	if d := ds.owning(id, token.ToCallee, m); d != nil && !d.live.acked && m.Status/100 == 2 {
+// noteRepeatedAnswer records a retransmission of the 2xx that established a dialog age ago. After a
+// restart it is the only sign that the ACK is still missing. A late one shows that the ACKs forwarded
+// so far were lost, and the caller must send another.
+func (ds *dialogTable) noteRepeatedAnswer(id callID, m *message.Message, age time.Duration, now call.Instant) {
+	switch d := ds.owning(id, token.ToCallee, m); {
+	case d == nil || m.Status/100 != 2:
+	case !d.live.acked:
 		ds.suspect(d, byCaller, now)
 		d.live.unacked = now >= d.live.deadline-livenessTimeout+call.Instant(call.Lifetime/2)
+	case age >= call.Lifetime/2:
+		ds.suspect(d, byCaller, now)
 	}
 }
 

@@ -133,7 +133,7 @@ func (inv *invite) relay(ef call.Effect, m *message.Message, now call.Instant) {
 		l.code, l.took = ef.Code, time.Duration(now-l.began)
 		s.dialogs.establish(inv, l, m, now)
 	} else if ef.Code >= 200 {
-		s.dialogs.noteRepeatedAnswer(inv.id, m, now)
+		s.dialogs.noteRepeatedAnswer(inv.id, m, s.edge.wall(now).Sub(inv.answered), now)
 	}
 }
 

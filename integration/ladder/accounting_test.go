@@ -183,3 +183,27 @@ func TestCancelEndsRetriesAtOnce(t *testing.T) {
 		h.Golden("cancel_ends_retries_at_once")
 	}, onlyS1...)
 }
+
+// The gateway's last copy of its 200 gets no ACK, so the ACK before it was lost and the caller has since left.
+func TestCallWhoseACKNeverArrivesIsReleased(t *testing.T) {
+	for name, lastAcked := range map[string]bool{"caller is gone": false, "caller is there": true} {
+		t.Run(name, func(t *testing.T) {
+			Run(t, func(h *H) {
+				caller, s1 := h.Caller(), h.S1()
+				c, invite := h.Talk(caller, s1, speakops)
+				h.After(20 * time.Second)
+				s1.Reply(invite, 200)
+				ok := caller.Want("200")
+				want := int64(0)
+				if lastAcked {
+					c.Ack(ok)
+					s1.Want("ACK")
+					want = 1
+				}
+				h.Quiet(2*time.Minute, caller, s1)
+				h.wantDialogs(want)
+				h.HangUp(c, s1)
+			})
+		})
+	}
+}
