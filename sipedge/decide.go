@@ -168,7 +168,7 @@ func (inv *invite) listTargets(now call.Instant) call.Event {
 		inv.outcome, inv.refused = profile.RetryElsewhere, routing.DestinationRefused
 		return call.Event{Kind: call.Refuse}
 	}
-	rules := inv.replaces.adjust(&inv.targets, inv.rules())
+	rules := inv.replaces.adjust(&inv.targets, d, inv.rules())
 	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: rules, Rescue: d.Rescue != nil && d.RescueBecause != routing.PSAP}
 }
 

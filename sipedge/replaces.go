@@ -34,10 +34,11 @@ type replacement struct {
 
 // replacedCall is where the call that an INVITE refers to has gone.
 type replacedCall struct {
-	route   routing.RouteID
-	gateway routing.GatewayID
-	addr    netip.AddrPort
-	number  e164.Number
+	route       routing.RouteID
+	gateway     routing.GatewayID
+	addr        netip.AddrPort
+	number      e164.Number
+	destination routing.Destination
 }
 
 // findReplaced parks an INVITE that refers to another call while that call is looked up. It may
@@ -83,7 +84,7 @@ func (ds *dialogTable) confirmed(callID, callerTag, calleeTag []byte) *replacedC
 	if d == nil || r.Decode(d.record) != nil || !bytes.Equal(r.SIPCallID, callID) {
 		return nil
 	}
-	found := &replacedCall{r.Route, r.Gateway, r.Callee.Flow.Peer, r.PublicNumber}
+	found := &replacedCall{r.Route, r.Gateway, r.Callee.Flow.Peer, r.PublicNumber, r.Destination}
 	if i := slices.IndexFunc(r.Attempts, func(a records.Attempt) bool { return a.Code/100 == 2 }); i >= 0 {
 		found.addr = r.Attempts[i].Address // the gateway, not a server behind it
 	}
@@ -98,7 +99,7 @@ func (ts *transactions) early(callID, callerTag []byte, trunk routing.TrunkID) *
 			if ok && inv.trunkID == trunk && !inv.rang.IsZero() && inv.call.State() == call.Proceeding &&
 				bytes.Equal(inv.request.CallID, callID) && bytes.Equal(inv.request.FromTag, callerTag) {
 				l := &inv.legs[len(inv.legs)-1]
-				return &replacedCall{l.gateway.route.ID, l.gateway.id, l.addr, inv.asked.To}
+				return &replacedCall{l.gateway.route.ID, l.gateway.id, l.addr, inv.asked.To, inv.destination}
 			}
 		}
 	}
@@ -113,12 +114,13 @@ func (inv *invite) pinToReplaced() {
 		return
 	}
 	found := inv.replaces.found.Load()
-	if found == nil || inv.topology.routes[found.route] == nil {
+	if found == nil {
+		inv.searchOtherSide()
 		return
 	}
 	r, d := inv.topology.routes[found.route], &inv.decision
-	at := slices.IndexFunc(r.gateways, func(g *gatewayPeer) bool { return g.id == found.gateway })
-	if at < 0 {
+	order, ok := found.order(r)
+	if !ok {
 		return
 	}
 	if d.Kind == routing.KindRefuse && d.Intent != routing.Blocked && inv.asked.To != found.number {
@@ -128,14 +130,45 @@ func (inv *invite) pinToReplaced() {
 	if d.Intent == routing.Blocked {
 		return
 	}
-	pinned := routing.RouteTo(&r.Route, routing.Order{N: 1, At: [routing.MaxAttempts]uint16{uint16(at)}}, becauseReplaces)
+	pinned := routing.RouteTo(&r.Route, order, becauseReplaces)
+	if r.Authority == routing.Legacy {
+		pinned.Destinations.Legacy = found.destination
+	} else {
+		pinned.Destinations.SpeakOps = found.destination
+	}
 	pinned.PublicNumber, pinned.PortingState, pinned.Revision = inv.asked.To, d.PortingState, d.Revision
 	*d, inv.replaces.pinned = pinned, found
 }
 
+// order returns the gateway order that leads to the call. It returns false if a reload has removed that path.
+func (c *replacedCall) order(r *route) (routing.Order, bool) {
+	switch {
+	case r == nil:
+		return routing.Order{}, false
+	case c.destination.IsURI():
+		return routing.Order{}, r.destinationPeer != nil
+	}
+	at := slices.IndexFunc(r.gateways, func(g *gatewayPeer) bool { return g.id == c.gateway })
+	return routing.Order{N: 1, At: [routing.MaxAttempts]uint16{uint16(max(at, 0))}}, at >= 0
+}
+
+// searchOtherSide prepares a rescue for an INVITE that refers to a call of another edge. If the
+// number has flipped, that call may have begun on the other side.
+func (inv *invite) searchOtherSide() {
+	d := &inv.decision
+	if d.Kind != routing.KindRoute || d.Because != routing.Cut && d.Because != routing.RolledBack || inv.asked.PSAP {
+		return
+	}
+	asked := inv.asked
+	asked.Forced = d.Authority.Other()
+	if other := routing.Decide(&inv.topology.routing, inv.at, asked); other.Kind == routing.KindRoute && other.Authority == asked.Forced {
+		d.Rescue, d.RescueOrder, d.RescueBecause = other.Route, other.Order, becauseReplaces
+	}
+}
+
 // adjust narrows the targets of a pinned INVITE to the address that has the call. If this edge does
-// not know the call, each address of the route is tried until one does not answer 481.
-func (r *replacement) adjust(t *targetList, rules *call.Rules) *call.Rules {
+// not know the call, each address is tried until one does not answer 481.
+func (r *replacement) adjust(t *targetList, d *routing.Decision, rules *call.Rules) *call.Rules {
 	if r == nil || len(t.plans) == 0 {
 		return rules
 	}
@@ -146,9 +179,12 @@ func (r *replacement) adjust(t *targetList, rules *call.Rules) *call.Rules {
 		t.cut(1)
 		return rules
 	}
-	searching := *rules
-	for i, bits := range call.NewCodes(481) {
+	searching, unknown := *rules, call.NewCodes(481)
+	for i, bits := range unknown {
 		searching.FailoverOn[i] |= bits
+	}
+	if d.RescueBecause == becauseReplaces {
+		searching.RescueOn, searching.RescueSilent = unknown, false
 	}
 	for i := range t.list {
 		t.list[i].Gateway = i

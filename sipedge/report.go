@@ -229,7 +229,7 @@ func (r *report) line() CallLine {
 // results passes tell one CallResult for each side that was tried.
 func (r *report) results(tell func(CallResult)) {
 	d := &r.decision
-	if r.crossed {
+	if r.crossed && d.RescueBecause != becauseReplaces {
 		tell(CallResult{r.id, r.asked.To, d.Authority, d.Because, profile.GatewaysFailed.String(), false, r.at.Mid(), r.asked.From})
 	}
 	tell(CallResult{r.id, r.asked.To, r.authority(), r.because(), r.result(), !r.rang.IsZero(), r.at.Mid(), r.asked.From})

@@ -34,15 +34,17 @@ func (inv *invite) rescue(now call.Instant) call.Event {
 	d, own := &inv.decision, inv.route
 	other := inv.topology.routes[d.Rescue.ID]
 	result := inv.takeOver(own, other, now)
-	s.edge.metrics.Rescued(d.RescueBecause, result)
-	s.edge.alerts.flood(string(own.ID)+result, sentences[d.RescueBecause],
-		slog.String(observe.KeyCall, inv.id.String()), slog.Any(observe.KeyPublicNumber, inv.asked.To), slog.String(observe.KeyRoute, string(own.ID)),
-		slog.String(observe.KeyBecause, string(d.RescueBecause)), slog.String(observe.KeyResult, result))
+	if d.RescueBecause != becauseReplaces { // a transfer is no sign of trouble
+		s.edge.metrics.Rescued(d.RescueBecause, result)
+		s.edge.alerts.flood(string(own.ID)+result, sentences[d.RescueBecause],
+			slog.String(observe.KeyCall, inv.id.String()), slog.Any(observe.KeyPublicNumber, inv.asked.To), slog.String(observe.KeyRoute, string(own.ID)),
+			slog.String(observe.KeyBecause, string(d.RescueBecause)), slog.String(observe.KeyResult, result))
+	}
 	if result != rescueTaken {
 		s.ladder.note("no ", string(d.RescueBecause), " by route ", string(other.ID), ": ", rescueWhy[result])
 		return call.Event{Kind: call.Forgo}
 	}
-	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: inv.rules()}
+	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: inv.replaces.adjust(&inv.targets, d, inv.rules())}
 }
 
 // takeOver makes the other side's route the call's, its addresses behind those
@@ -64,7 +66,7 @@ func (inv *invite) takeOver(own, other *route, now call.Instant) string {
 	switch {
 	case len(inv.targets.list) == before:
 		result = rescueNobody
-	case !own.rescues.Take(s.edge.wall(now)):
+	case inv.decision.RescueBecause != becauseReplaces && !own.rescues.Take(s.edge.wall(now)):
 		result = rescueOverRate
 	case s.media.changeRoute(inv) != nil:
 		result = rescueNoMedia

@@ -32,10 +32,11 @@ func (inv *invite) expires() uint32 {
 
 // Marks in a route token.
 const (
-	flagRescued = 1 << iota // an exception took the call to the other side
-	flagPSAP                // so did this one
-	flagTrusted             // the gateway may know a caller who withholds its number
-	flagSecret              // the caller withholds it, and the carrier has named it in From
+	flagRescued  = 1 << iota // an exception took the call to the other side
+	flagPSAP                 // so did this one
+	flagTrusted              // the gateway may know a caller who withholds its number
+	flagSecret               // the caller withholds it, and the carrier has named it in From
+	flagReplaces             // the call followed the one that it replaces to the other side
 )
 
 // marks are those of a leg in its route token.
@@ -49,6 +50,8 @@ func (l *leg) marks() (flags uint8) {
 		return flags
 	case d.RescueBecause == routing.PSAP:
 		return flags | flagPSAP
+	case d.RescueBecause == becauseReplaces:
+		return flags | flagReplaces
 	}
 	return flags | flagRescued
 }
@@ -66,6 +69,8 @@ func exceptionOf(t *token.Token) routing.Because {
 	switch {
 	case t.Flags&flagPSAP != 0:
 		return routing.PSAP
+	case t.Flags&flagReplaces != 0:
+		return becauseReplaces
 	case t.Flags&flagRescued == 0:
 		return ""
 	case routing.RoutingAuthority(t.Authority) == routing.SpeakOps:

@@ -276,6 +276,12 @@ func (a *Auditor) carriedAsDecided(d *Decision, c *CDR) {
 		return
 	case string(routing.PSAP):
 		return // either side will do
+	case becauseReplaces:
+		if d.Because != becauseReplaces {
+			a.totals.Exceptions[c.Because]++
+			a.crossedForReplaces(d, c)
+			return
+		}
 	}
 	if c.Authority != "" && c.Authority != d.Authority {
 		a.found("cdr_differs", where, "call %s was decided for %s and carried by %s", d.Call, d.Authority, c.Authority)

@@ -85,6 +85,7 @@ func TestExceptionsThatHold(t *testing.T) {
 		"emergency call-back":     {exceptional(routing.PSAP, routing.Legacy, 2*time.Second)},
 		"rescue_early_disconnect": {early, rescuedBy(routing.RescueEarlyDisconnect, "speakops", 404, 410)},
 		"fallback_after_cut":      {late, rescuedBy(routing.FallbackAfterCut, "legacy", 503, 0)},
+		"replaces":                {late, rescuedBy(becauseReplaces, "legacy", 481, 481)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			findings, totals := told(evening(), trusting, append(goodEvening(), lines...)...)
@@ -146,6 +147,8 @@ func TestExceptionsWithoutTheirCondition(t *testing.T) {
 		"a rescue to the side it came from":     {early, rescuedBy(routing.RescueEarlyDisconnect, "legacy", 404, 404)},
 		"a fallback before the cut":             {early, rescuedBy(routing.FallbackAfterCut, "legacy", 503, 503)},
 		"a fallback though the callee declined": {late, rescuedBy(routing.FallbackAfterCut, "legacy", 503, 603)},
+		"replaces before the cut":               {early, rescuedBy(becauseReplaces, "speakops", 481, 481)},
+		"replaces after another failure":        {late, rescuedBy(becauseReplaces, "legacy", 481, 503)},
 		"a rescue after the cut":                {late, rescuedBy(routing.RescueEarlyDisconnect, "speakops", 404, 404)},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -58,6 +59,8 @@ type H struct {
 	Faulty    string          // a decision on this number panics
 	Names     gateway.Locator // how gateways' names are found; nobody has any
 	Finder    sipedge.Finder  // who is asked for numbers while the table is filled; nil: it is full
+
+	Timeline atomic.Pointer[routing.Timeline] // of every number; nil: no cutover is live
 
 	Results *Lines // what became of calls: side, because, outcome
 
@@ -175,6 +178,10 @@ func (h *H) StartAt(addr string) {
 		Log:    slog.New(slog.NewTextHandler(h.Log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 		Finder: h.Finder, Locator: h.Names, Keeper: h.Kept, Adopted: h.Kept.Live(time.Now()), Encoder: &records.Encoder{Edge: "edge-1"}, Ladders: h.Ladders, Tracer: h.Traced, Sample: h.Traced.Sample, CDRs: h.CDRs, Decisions: h.Decisions,
 		OnCall: h.decided, Shards: 1,
+		Schedules: func(routing.PublicNumber) (routing.Schedule, bool) {
+			line := h.Timeline.Load()
+			return routing.Schedule{Committed: line}, line != nil
+		},
 		OnResult: func(c sipedge.CallResult) {
 			h.Results.Append(fmt.Appendf(nil, "%s %s %s", c.Authority, c.Because, c.Outcome))
 		},

@@ -72,3 +72,65 @@ func TestReplacesDoesNotPassABlock(t *testing.T) {
 		h.HangUp(c, s1)
 	})
 }
+
+// The pinned INVITE must dial what the replaced call dialed: the public number would come back to the edge.
+func TestReplacesDialsTheShadowNumber(t *testing.T) {
+	Run(t, func(h *H) {
+		h.forward(shadowNumber)
+		caller, l1 := h.Caller(), h.L1()
+		c, _ := h.Talk(caller, l1, forwardedNumber)
+		h.Number(routing.Number{PublicNumber: 12025550160, RoutingAuthority: routing.SpeakOps})
+		h.declines(l1, caller.Invite(forwardedNumber, c.replaces("l1")), shadowNumber)
+	}, legacyRoute("target: shadow_did")...)
+}
+
+func TestReplacesFollowsTheCallToAPBX(t *testing.T) {
+	runWithPBXs(t, func(h *H) {
+		h.forward("sip:200@a.pbx.example")
+		caller, pbx := h.Caller(), h.Who("pbx", "198.19.0.1:5060")
+		c, _ := h.Talk(caller, pbx, forwardedNumber)
+		h.Number(routing.Number{PublicNumber: 12025550160, RoutingAuthority: routing.SpeakOps})
+		h.declines(pbx, caller.Invite(forwardedNumber, c.replaces("pbx")), "200")
+	})
+}
+
+// Another edge set up the replaced call. It can be on the other side only if the number has flipped.
+func TestReplacesOfAnUnknownCallCrossesAFlip(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		flipped bool
+		code    int // of the second SpeakOps gateway
+		crosses bool
+	}{
+		{"flipped", true, 481, true},
+		{"flipped, but refused for another reason", true, 403, false},
+		{"not in a cutover", false, 481, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			Run(t, func(h *H) {
+				if c.flipped {
+					line, _ := routing.NewTimeline(7, routing.Legacy, routing.Turn{At: time.Now().Add(-time.Minute), Authority: routing.SpeakOps})
+					h.Timeline.Store(&line)
+				}
+				caller, s1, s2, l1 := h.Caller(), h.S1(), h.S2(), h.L1()
+				call := caller.Invite(speakops, "Replaces: at-another-edge;to-tag=a;from-tag=b")
+				caller.Want("100")
+				s1.Reply(s1.Want("INVITE"), 481)
+				s2.Reply(s2.Want("INVITE"), c.code)
+				if !c.crosses {
+					call.AckFailure(caller.Want(fmt.Sprint(c.code)))
+					h.Quiet(time.Minute, l1)
+					return
+				}
+				l1.Reply(l1.Want("INVITE"), 200)
+				call.Ack(caller.Want("200"))
+				l1.Want("ACK")
+				h.HangUp(call, l1)
+				h.CDR(`"because":"replaces"`, `"routing_authority":"legacy"`)
+				if got := strings.Join(h.Results.All(), ","); got != "legacy replaces answered" {
+					t.Errorf("the call counts as %q; it is no failure of SpeakOps", got)
+				}
+			})
+		})
+	}
+}

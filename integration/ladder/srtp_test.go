@@ -279,3 +279,20 @@ func TestUnbridgeableOffer(t *testing.T) {
 		h.connect(caller, s1, h.srtpEnd("192.0.2.100:20000", true), h.srtpEnd("203.0.113.9:30000", false)) // s1 still counts as up
 	}, egress("srtp: never", "")...)
 }
+
+func TestBridgedCallToAGatewayWithCredentials(t *testing.T) {
+	Run(t, func(h *H) {
+		caller, s1, a, b := h.Caller(), h.S1(), h.srtpEnd("192.0.2.100:20000", false), h.srtpEnd("203.0.113.9:30000", true)
+		c := caller.InviteWith(speakops, a.SDP())
+		for range 2 { // the INVITE, then a re-INVITE
+			caller.Want("100")
+			invite := b.Told(h.challenge(s1, s1.Want("INVITE"), 407, proxyChallenge))
+			h.checkDigest(invite, "Proxy-Authorization", "n1")
+			s1.ReplyWith(invite, 200, b.SDP())
+			c.Ack(a.Told(caller.Want("200")))
+			s1.Want("ACK")
+			a.talksWith(b)
+			c.InsideWith("INVITE", a.SDP())
+		}
+	}, "{ id: s1,", "{ id: s1, auth: { username: edge, password: secret }, egress: { srtp: required },")
+}
