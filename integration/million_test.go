@@ -27,7 +27,12 @@ func TestManyNumbers(t *testing.T) {
 	}
 	l := lab.New(t)
 	began := time.Now()
-	if err := crowd.Pour(l.Redis.Addr(), "lab", numbers); err != nil {
+	// Each number has its own destination, on the side that does not get its calls.
+	destination := func(i int) []string {
+		field := map[string]string{"legacy": "speakops_destination", "speakops": "legacy_destination"}[crowd.Authority(i)]
+		return []string{field, "sip:pbx" + strconv.Itoa(i) + ".customers.example.com"}
+	}
+	if err := crowd.PourWith(l.Redis.Addr(), "lab", numbers, destination); err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("%d numbers poured into Redis in %s", numbers, time.Since(began).Round(time.Millisecond))
@@ -62,7 +67,7 @@ func openWith(t *testing.T, l *lab.Lab, numbers int) (*lab.Edge, time.Duration) 
 	t.Helper()
 	began := time.Now()
 	edge := l.Start("edge")
-	lab.Until(t, time.Duration(numbers/50_000+30)*time.Second, "the edge to be ready", func() bool {
+	lab.Until(t, time.Duration(numbers/20_000+30)*time.Second, "the edge to be ready", func() bool {
 		if edge.Ended() {
 			t.Fatalf("the edge ended:\n%s", edge.Text())
 		}

@@ -42,13 +42,16 @@ type partition struct {
 
 // Pour writes count numbers below prefix into the empty Redis at addr: 40
 // providers, a thousand routing numbers, a hundred numbers to a customer.
-func Pour(addr, prefix string, count int) error {
+func Pour(addr, prefix string, count int) error { return PourWith(addr, prefix, count, nil) }
+
+// PourWith is Pour with more fields: extra returns their names and values for each number.
+func PourWith(addr, prefix string, count int, extra func(i int) []string) error {
 	c, err := net.Dial("tcp", addr)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	p := &pourer{to: bufio.NewWriterSize(c, 1<<20), parts: make([]partition, feed.Partitions)}
+	p := &pourer{to: bufio.NewWriterSize(c, 1<<20), parts: make([]partition, feed.Partitions), extra: extra}
 	answers := make(chan error, 1)
 	go func() { answers <- taken(c, count+feed.Partitions) }()
 	revision := time.Now().Add(-time.Hour).UnixMicro()
@@ -69,6 +72,7 @@ type pourer struct {
 	to    *bufio.Writer
 	parts []partition
 	buf   []byte
+	extra func(i int) []string
 }
 
 func (p *pourer) number(prefix string, i int, revision string) {
@@ -78,10 +82,14 @@ func (p *pourer) number(prefix string, i int, revision string) {
 	if i%3 == 0 {
 		state = "settled"
 	}
-	p.command("HSET", fmt.Sprintf("%s:n:{p%02d}:%s", prefix, at, number), "public_number", number, "revision", revision,
-		"number_type", "local", "porting_state", state, "routing_authority", Authority(i), "original_assignee", "provider-"+strconv.Itoa(i/1000%40),
-		"current_serving_provider", "north", "underlying_carrier", "carrier-"+strconv.Itoa(i/1000%20),
-		"customer_assignment", "customer-"+strconv.Itoa(i/100), "lrn", "+1"+strconv.Itoa(2025550000+i/10000%1000))
+	words := []string{"HSET", fmt.Sprintf("%s:n:{p%02d}:%s", prefix, at, number), "public_number", number, "revision", revision,
+		"number_type", "local", "porting_state", state, "routing_authority", Authority(i), "original_assignee", "provider-" + strconv.Itoa(i/1000%40),
+		"current_serving_provider", "north", "underlying_carrier", "carrier-" + strconv.Itoa(i/1000%20),
+		"customer_assignment", "customer-" + strconv.Itoa(i/100), "lrn", "+1" + strconv.Itoa(2025550000+i/10000%1000)}
+	if p.extra != nil {
+		words = append(words, p.extra(i)...)
+	}
+	p.command(words...)
 	p.buf = append(append(append(p.buf[:0], number...), ':'), revision...)
 	sum := sha1.Sum(p.buf)
 	of := &p.parts[at]
