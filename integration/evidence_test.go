@@ -63,6 +63,7 @@ cutover: { id: c-7, purpose: port_in, mode: on_evidence, window_open: "%s", wind
 		caller.Send(caller.Request("INVITE", strings.TrimPrefix(number, "+"), "call-of-"+network+number, "Identity: a.b.c;info=<https://certs."+network+"/shaken.pem>;ppt=shaken\r\n"))
 	}
 	call := func(network string) { callTo(number, network) }
+	caller.Send(caller.Request("INVITE", number[1:], "forged", "Identity: a.b.c;info=<https://certs.forged.example/shaken.pem>\r\nX-Twilio-VerStat: TN-Validation-Failed\r\n"))
 	call("carrier-one.example")
 	lab.Until(t, patience, "the first network to be seen", func() bool { return strings.Contains(ctl(0, "evidence", "c-7"), "carrier-one.example") })
 	if out := ctl(0, "cutovers", "show", "c-7"); strings.Contains(out, "flipped") {
@@ -70,8 +71,8 @@ cutover: { id: c-7, purpose: port_in, mode: on_evidence, window_open: "%s", wind
 	}
 	call("carrier-two.example")
 	lab.Until(t, patience, "the flip", func() bool { return strings.Contains(ctl(0, "cutovers", "show", "c-7"), "flipped") })
-	if out := ctl(0, "evidence", "c-7"); strings.Count(out, "native") != 2 {
-		t.Errorf("two networks came natively\n%s", out)
+	if out := ctl(0, "evidence", "c-7"); strings.Count(out, "native") != 2 || strings.Contains(out, "forged.example") {
+		t.Errorf("two networks came natively, and a call that failed verification is no evidence\n%s", out)
 	}
 
 	// Another number is ported that no order has, and a third one that nobody here knows.

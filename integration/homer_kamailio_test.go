@@ -7,11 +7,9 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -28,37 +26,14 @@ type kamailio struct {
 }
 
 func newKamailio(t *testing.T) *kamailio {
-	k := &kamailio{address: fmt.Sprintf("127.0.0.1:%d", lab.FreePort(t)), dir: t.TempDir()}
-	file := filepath.Join(k.dir, "homer.cfg")
-	if err := os.WriteFile(file, []byte(strings.NewReplacer("ADDRESS", k.address, "FOLDER", k.dir).Replace(homerConfig)), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.Command("kamailio", "-f", file, "-DD", "-E", "-m", "32", "-M", "4", "-Y", k.dir)
-	var said strings.Builder
-	cmd.Stdout, cmd.Stderr = &said, &said
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v: apt-get install kamailio", err)
-	}
-	t.Cleanup(func() {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // its children too
-		_ = cmd.Wait()
-		if t.Failed() {
-			t.Log(said.String())
-		}
-	})
-	lab.Until(t, 20*time.Second, "Kamailio to listen", func() bool {
-		c, err := net.ListenPacket("udp4", k.address)
-		if err == nil {
-			c.Close()
-		}
-		return err != nil
-	})
+	port := lab.FreePort(t)
+	k := &kamailio{address: fmt.Sprintf("127.0.0.1:%d", port), dir: t.TempDir()}
+	lab.Kamailio(t, strings.NewReplacer("ADDRESS", k.address, "FOLDER", k.dir).Replace(homerConfig), port)
 	return k
 }
 
-// captured is one line of Kamailio's table sip_capture.
-type captured struct {
+// captureRow is one line of Kamailio's table sip_capture.
+type captureRow struct {
 	at       int64 // microseconds
 	from, to string
 	tcp      bool
@@ -78,7 +53,7 @@ const (
 	fieldsAfter = 3 // it
 )
 
-func (k *kamailio) lines(t *testing.T) (list []captured) {
+func (k *kamailio) lines(t *testing.T) (list []captureRow) {
 	t.Helper()
 	files, _ := filepath.Glob(filepath.Join(k.dir, "sip_capture*"))
 	for _, name := range files {
@@ -95,7 +70,7 @@ func (k *kamailio) lines(t *testing.T) (list []captured) {
 			if err != nil {
 				t.Fatalf("%v in %q", err, line)
 			}
-			list = append(list, captured{
+			list = append(list, captureRow{
 				at: at, from: net.JoinHostPort(f[fieldFrom], f[fieldFrom+1]), to: net.JoinHostPort(f[fieldFrom+2], f[fieldFrom+3]),
 				tcp: f[fieldProto] == "2", agent: f[fieldNode], call: f[fieldCall],
 				text: strings.NewReplacer(`\x0D`, "\r", `\x0A`, "\n").Replace(strings.Join(f[fieldText:len(f)-fieldsAfter], "|")),
@@ -109,6 +84,7 @@ func (k *kamailio) lines(t *testing.T) (list []captured) {
 // over a stream packet by packet, since Kamailio takes none: addresses, ports,
 // times, the call's name and each message are what the ladder says.
 func TestKamailioReadsHEP(t *testing.T) {
+	t.Parallel()
 	for _, stream := range []bool{false, true} {
 		t.Run(fmt.Sprintf("stream=%v", stream), func(t *testing.T) {
 			k := newKamailio(t)
@@ -136,8 +112,10 @@ func TestKamailioReadsHEP(t *testing.T) {
 			if len(lines) != len(steps) {
 				t.Fatalf("%d lines of %d messages", len(lines), len(steps))
 			}
+			var at int64
 			for i, s := range steps {
-				want := captured{at: s.At.UnixMicro(), from: s.Peer, to: s.Local, agent: "homer01:1", call: call, text: s.Text}
+				at = max(at+1, s.At.UnixMicro()) // Homer sorts by time, so no two messages have the same
+				want := captureRow{at: at, from: s.Peer, to: s.Local, agent: "homer01:1", call: call, text: s.Text}
 				if s.Out {
 					want.from, want.to = want.to, want.from
 				}
