@@ -183,14 +183,19 @@ func (c *checker) admin() {
 	}
 	c.exposed(a)
 	c.provider(a.OIDC)
-	names, subjects := map[string]int{}, map[string]int{}
+	names, subjects, hashes := map[string]int{}, map[string]int{}, map[string]int{}
 	for i, t := range a.Tokens {
 		path := at("admin.tokens", i)
 		c.id(under(path, "name"), t.Name)
-		if first, twice := names[t.Name]; twice && t.Name != "" {
+		if first, twice := names[strings.ToLower(t.Name)]; twice && t.Name != "" {
 			c.mistake(under(path, "name"), fmt.Sprintf("%s is already the token on line %d", quote(t.Name), c.lineOf(at("admin.tokens", first))), "give each its own name")
 		}
-		names[t.Name] = i
+		names[strings.ToLower(t.Name)] = i
+		hash := strings.ToLower(strings.TrimPrefix(t.Hash, "sha256:"))
+		if first, twice := hashes[hash]; twice && t.Usable() {
+			c.mistake(under(path, "hash"), fmt.Sprintf("is already the hash on line %d", c.lineOf(at("admin.tokens", first))), "give each person a separate token: sipedge token NAME --role ROLE")
+		}
+		hashes[hash] = i
 		if first, twice := subjects[t.OIDC]; twice && t.OIDC != "" {
 			c.mistake(under(path, "oidc"), fmt.Sprintf("%s is already the subject on line %d", quote(t.OIDC), c.lineOf(at("admin.tokens", first))), "name each person once: changes that take two people compare them")
 		}

@@ -102,6 +102,12 @@ type Approval struct {
 	By      Person    `json:"by"`
 	At      time.Time `json:"at,omitzero"`
 	Expires time.Time `json:"expires,omitzero"`
+	// Credential is that of By; see Policy.Revoked.
+	Credential string `json:"credential,omitempty"`
+	// Paths is a hash of the routes and destinations that the numbers had; only for arming.
+	Paths string `json:"paths,omitempty"`
+	// Withdrawn is a reason from outside the proposal why the approval is void. It is not stored.
+	Withdrawn string `json:"-"`
 }
 
 // Policy is what the house wants of an approval.
@@ -110,6 +116,7 @@ type Policy struct {
 	Life           time.Duration // of an approval
 	RehearsalLife  time.Duration // how old a rehearsal may be when it is approved
 	WantsRehearsal bool
+	Directory      Directory // nil: access is never revoked
 }
 
 // Disapproved is a refused approval or action.
@@ -131,7 +138,7 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 	switch {
 	case !by.may(Approver):
 		return no("%s may not approve; ask somebody with the role approver", by.Name)
-	case policy.SecondPerson && by.Name == p.Plan.Author:
+	case policy.SecondPerson && by.Is(p.Plan.Author):
 		return no("%s wrote this plan; a second person approves it", by.Name)
 	}
 	if p.Action == ArmAction && policy.WantsRehearsal {
@@ -147,7 +154,7 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 			return no("the rehearsal did not pass: %s", failed[0])
 		}
 	}
-	return Approval{digest, p.Action, by, now.UTC(), now.Add(policy.Life).UTC()}, nil
+	return Approval{Digest: digest, Action: p.Action, By: by, Credential: policy.Credential(by.Name), At: now.UTC(), Expires: now.Add(policy.Life).UTC()}, nil
 }
 
 // Void says why an approval is not one of this proposal at this instant, "" when it is.
@@ -160,7 +167,7 @@ func (a Approval) Void(p Proposal, now time.Time) string {
 	case !now.Before(a.Expires) || now.Before(a.At):
 		return "it expired at " + a.Expires.UTC().Format(time.RFC3339)
 	}
-	return ""
+	return a.Withdrawn
 }
 
 // MayAct says what keeps a person from carrying a proposal out now; nil when
@@ -180,7 +187,7 @@ func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy P
 			why = fmt.Sprintf("the approval of %s is void: %s", a.By.Name, void)
 		case !a.By.may(Approver):
 			why = fmt.Sprintf("%s may not approve", a.By.Name)
-		case a.By.Name == by.Name || a.By.Name == p.Plan.Author:
+		case a.By.Is(by.Name) || a.By.Is(p.Plan.Author):
 			why = fmt.Sprintf("%s approved it and is the same person that plans or acts; it takes two", a.By.Name)
 		default:
 			return nil

@@ -19,8 +19,9 @@ type Request struct {
 	Received time.Time  `json:"received"`
 	Until    order.Wall `json:"until"` // without an answer the carrier lets the numbers go then
 	// Proposed is the release that a second person has to agree to.
-	Proposed *Word   `json:"proposed,omitempty"`
-	Answer   *Answer `json:"answer,omitempty"`
+	Proposed     *Word   `json:"proposed,omitempty"`
+	ProposedWith string  `json:"proposed_with,omitempty"` // the credential of Proposed.By
+	Answer       *Answer `json:"answer,omitempty"`
 	// Failed is why the carrier did not take the last answer.
 	Failed string `json:"failed,omitempty"`
 	// Owed says that the order's porting state has yet to follow.
@@ -159,14 +160,14 @@ func (r Request) Release(by order.Person, text string, now time.Time, policy ord
 	}
 	said := Word{by, now.UTC()}
 	first := r.Proposed
-	if first != nil && now.Sub(first.At) > policy.Life {
+	if first != nil && (now.Sub(first.At) > policy.Life || policy.Revoked(first.By, r.ProposedWith) != "") {
 		first = nil
 	}
 	switch {
 	case !policy.SecondPerson:
 		first = nil
-	case first == nil, first.By.Name == by.Name:
-		r.Proposed = &said
+	case first == nil, first.By.Is(by.Name):
+		r.Proposed, r.ProposedWith = &said, policy.Credential(by.Name)
 		return r, nil
 	case first.By.Role != order.Approver && by.Role != order.Approver:
 		return r, fmt.Errorf("%s and %s may both not approve; ask somebody with the role approver", first.By.Name, by.Name)
