@@ -43,7 +43,7 @@ func (s *Service) Review(ctx context.Context, st *State) (Review, error) {
 		return Review{}, err
 	}
 	rehearsal, err := s.cfg.Rehearsals.Get(ctx, string(st.ID()))
-	return Review{approvals.Value.Given, rehearsal}, err
+	return Review{s.Recheck(st, approvals.Value.Given), rehearsal}, err
 }
 
 // Rehearsed reports whether the current plan passed its last rehearsal.
@@ -78,6 +78,9 @@ func (s *Service) Approve(ctx context.Context, by order.Person, id string, actio
 	}
 	if deadline := st.rollbackDeadline(); p.Action == order.RollbackAction && p.Replace == "" && !deadline.IsZero() {
 		approval.Expires = deadline
+	}
+	if p.Action == order.ArmAction {
+		approval.Paths = s.paths(st.Order().Numbers)
 	}
 	approved := st.summarize(&p)
 	approved.By, approved.At = by.Name, approval.At

@@ -70,6 +70,7 @@ type Config struct {
 	Fleet      Fleet
 	Chain      Chain
 	Clock      orders.Clock
+	Table      orders.Table
 }
 
 // Rules are the settings that can change at run time.

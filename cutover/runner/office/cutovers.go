@@ -38,7 +38,7 @@ func (f Office) Cutovers(ctx context.Context) ([]admin.Cutover, error) {
 	for _, st.PlanDoc = range plans {
 		id := st.PlanDoc.ID
 		if st.OrderDoc = docstore.Find(all, string(st.Plan().Order)); st.OrderDoc.Exists() {
-			view := f.cutoverView(st, change.Review{Approvals: docstore.Find(approvals, id).Value.Given, Rehearsal: docstore.Find(rehearsals, id)}, docstore.Find(watches, id).Value)
+			view := f.cutoverView(st, change.Review{Approvals: f.changes.Recheck(st, docstore.Find(approvals, id).Value.Given), Rehearsal: docstore.Find(rehearsals, id)}, docstore.Find(watches, id).Value)
 			byPhase[order.Phase(view.Phase)] = append(byPhase[order.Phase(view.Phase)], view)
 		}
 	}

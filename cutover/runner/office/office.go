@@ -66,7 +66,7 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.rehearser = orders.NewRehearser(store, orders.RehearserConfig{GetCutover: f.orders.GetCutover, Lint: f.linter.Lint, Chain: o.Chain, Clock: o.Clock,
 		Self: o.Runner.Self, World: o.World, TestCall: o.TestCall, Probe: o.ProbeDestination})
 
-	f.changes = change.New(store, change.Config{Orders: f.orders, Rehearsals: f.rehearser.Rehearsals(), Lint: f.linter.Lint, Fleet: o.Runner, Chain: o.Chain, Clock: o.Clock})
+	f.changes = change.New(store, change.Config{Orders: f.orders, Rehearsals: f.rehearser.Rehearsals(), Lint: f.linter.Lint, Fleet: o.Runner, Chain: o.Chain, Clock: o.Clock, Table: o.Table})
 	f.sweeper = &change.Sweeper{Service: f.changes, Adopt: f.records.Adopt, Interval: o.Every,
 		Tidy: func(ctx context.Context) error { _, err := o.Chain.Sweep(ctx); return err }}
 	f.settler = change.NewSettler(store, change.SettlerConfig{Service: f.changes, Writer: o.Writer, Table: o.Table, SyncStates: f.records.Sync, Interval: o.Every})
@@ -116,7 +116,7 @@ func (f *Office) Resources() []admin.Resource {
 // Adjust changes Options.SecondPerson and Options.SettleGrace.
 func (f *Office) Adjust(secondPerson bool, settleGrace time.Duration) {
 	const day = 24 * time.Hour
-	f.changes.SetRules(change.Rules{SettleGrace: orDefault(settleGrace, day), Policy: order.Policy{SecondPerson: secondPerson, WantsRehearsal: secondPerson,
+	f.changes.SetRules(change.Rules{SettleGrace: orDefault(settleGrace, day), Policy: order.Policy{SecondPerson: secondPerson, WantsRehearsal: secondPerson, Directory: f.opts.Directory,
 		Life: orDefault(f.opts.ApprovalLife, day), RehearsalLife: orDefault(f.opts.RehearsalLife, day)}})
 }
 

@@ -25,6 +25,8 @@ type Options struct {
 	Log    *slog.Logger
 	// World returns this edge's current routing configuration.
 	World func() routing.World
+	// Directory voids the approvals of people who have lost access (nil: none has).
+	Directory order.Directory
 	// Bus receives every new journal entry (none).
 	Bus *admin.Bus
 	// Writer writes number records (nil: this edge may not).

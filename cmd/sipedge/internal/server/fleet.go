@@ -10,6 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/access"
 	"github.com/speakops/sipedge/cmd/sipedge/internal/traffic"
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/cutover"
@@ -30,6 +31,7 @@ type member struct {
 	ledger  *ledger.Ledger
 	clock   *clock.Clock
 	tracker *traffic.Tracker
+	access  *access.Tracker
 	version string
 
 	// These depend on the fields above. They are set before the runner starts.
@@ -48,6 +50,9 @@ func openMember(cfg *configs.Edge, rdb redis.UniversalClient, table *routing.Tab
 	}
 	if m.ledger, err = ledger.New(rdb, cfg.Redis.Prefix, ledger.Options{}); err != nil {
 		return nil, ConfigError{err}
+	}
+	if m.access, err = access.NewTracker(m.ledger, cfg.Edge.ID, access.FromConfig(cfg)); err != nil {
+		return nil, err
 	}
 	m.runner, err = runner.Open(runner.Options{
 		Edge: cfg.Edge.ID, Dir: filepath.Join(cfg.Edge.DataDir, "cutover"), Chain: m.ledger, Clock: m.clock, Records: table, Log: log,
@@ -75,7 +80,7 @@ func (m *member) openOffice(cfg *configs.Edge, table *routing.Table, writer *fee
 		return err
 	}
 	m.office, err = office.New(office.Options{
-		Runner: m.runner, Chain: m.ledger, Clock: m.clock, Table: table, Log: log, World: m.edge.World, Bus: bus, Writer: writer,
+		Runner: m.runner, Chain: m.ledger, Clock: m.clock, Table: table, Log: log, World: m.edge.World, Bus: bus, Writer: writer, Directory: m.access,
 		TestCall: caller.rehearse, Listen: caller.probe, Carrier: caller, ProbeDestination: m.edge.ProbeDestination,
 		Calls: m.tracker.Calls, Past: traffic.History{Dir: recordsDir(cfg)}.Count, Messages: messages,
 		Carriers: carriersOf(cfg), CarrierPoll: cfg.Carriers.Poll,

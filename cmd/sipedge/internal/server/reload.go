@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -14,6 +15,7 @@ import (
 	"sync/atomic"
 	"syscall"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/access"
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/cutover/runner"
 	"github.com/speakops/sipedge/cutover/runner/office"
@@ -43,6 +45,7 @@ type reloader struct {
 	runner *runner.Runner
 	office *office.Office
 	admin  *admin.Server
+	access *access.Tracker
 }
 
 // Reload implements admin.Reloader.
@@ -91,6 +94,7 @@ func (r *reloader) reload(ctx context.Context) (cfg *configs.Edge, waiting []str
 			r.level.Set(level)
 		}
 	}
+	r.access.Set(access.FromConfig(cfg), cmp.Or(admin.Actor(ctx), "SIGHUP"))
 	r.office.Adjust(cfg.Cutover.RequireSecondPerson, cfg.Cutover.SettleGrace)
 	if !reflect.DeepEqual(old.Carriers.Accounts, cfg.Carriers.Accounts) {
 		err = r.office.SetCarriers(carriersOf(cfg))

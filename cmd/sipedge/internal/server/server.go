@@ -134,7 +134,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 		return ConfigError{err}
 	}
 
-	reloader := &reloader{load: o.Reload, initial: cfg, log: log, level: level, edge: edge, runner: member.runner}
+	reloader := &reloader{load: o.Reload, initial: cfg, log: log, level: level, edge: edge, runner: member.runner, access: member.access}
 	reloader.current.Store(cfg)
 	caller := newTestCaller(reloader.current.Load, member.clock)
 	bus := admin.NewBus()
@@ -150,7 +150,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	if err != nil {
 		return ConfigError{err}
 	}
-	links := linkStore{rdb, cfg.Redis.Prefix + ":records:links"}
+	links := linkStore{rdb, cfg.Redis.Prefix + ":records:links", member.access}
 	resources := append(member.office.Resources(),
 		admin.BackupBy(backups), admin.LevelOf(level), admin.EventsOf(bus), admin.CutoverCallsOf(tracker.Calls), admin.NetworksOf(tracker.Networks),
 		admin.LinksBy(links), admin.TestCallsBy(caller), admin.ReloadBy(reloader))
@@ -179,6 +179,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error { return ignoreCanceled(numbers.Follow(background)) })
 	g.Go(func() error { return member.runner.Run(background) })
 	g.Go(func() error { return tracker.Run(background) })
+	g.Go(func() error { return everySecond(background, log, "publish access settings", member.access.Publish) })
 	g.Go(func() error { return relay.Run(background) })
 	g.Go(func() error { return member.office.Run(background) })
 	g.Go(func() error { return serveCarriers(background, cfg, member.office.CarrierHooks(), log) })
