@@ -138,6 +138,21 @@ func TestCarrierAccountsAreCheckedAndImported(t *testing.T) {
 	f.telnyx.Set(simOrder("tx-7001", "submitted", 0))
 	f.await("telnyx-tx-7001", "the withdrawn FOC", func(o *admin.Order) bool { return o.PortingState == "jeopardy" && o.CarrierOrder.Problem == "" })
 
+	// A new field flags every order that has it, pages once, and does not stop polling.
+	for id, number := range map[string]int{"tx-7001": 0, "tx-7005": 21} {
+		o := simOrder(id, "exception", number)
+		o.NewField = "risk_hold"
+		f.telnyx.Set(o)
+		f.await("telnyx-"+id, "the field", func(o *admin.Order) bool {
+			return o.CarrierOrder.Status == "exception" && len(o.CarrierOrder.UnknownFields) == 1
+		})
+	}
+	shown := f.prints([]string{"unknown fields from the carrier: data.risk_hold"}, 0, "orders", "show", "telnyx-tx-7005")
+	journal := f.does(viv, 0, 0, "journal", "--json")
+	if strings.Count(journal, `"carrier_field_unknown"`) != 1 || strings.Contains(shown+journal, carriersim.NewValue) {
+		t.Errorf("want one alert without the value:\n%s\n%s", shown, journal)
+	}
+
 	// Sinch's orders arrive automatically.
 	f.sinch.Set(simOrder("7006", "PENDING", 22))
 	f.sinch.Set(simOrder("7007", "PENDING", 0))

@@ -115,6 +115,9 @@ func drawOrder(p *paper, o *admin.Order) {
 		for _, id := range c.Others {
 			p.line("%s", p.in(wary, "another order of the same submission is not here: cutoverctl orders import "+c.Carrier+":"+id))
 		}
+		if len(c.UnknownFields) > 0 {
+			p.line("%s", p.in(wary, unknownFields(c)+"; check the order in the carrier's portal"))
+		}
 		if c.Problem != "" {
 			p.line("%s", p.in(wary, "cannot follow the carrier: "+c.Problem))
 		}
@@ -123,6 +126,10 @@ func drawOrder(p *paper, o *admin.Order) {
 		p.line("%s", p.in(bad, e.Kind+" "+e.Side+": "+e.Reason))
 	}
 	drawDetails(p, o)
+}
+
+func unknownFields(c *admin.CarrierOrder) string {
+	return "unknown fields from the carrier: " + strings.Join(c.UnknownFields, ", ")
 }
 
 // supportOf is by what names a carrier's port desk knows an order.

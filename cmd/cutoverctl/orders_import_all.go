@@ -72,6 +72,9 @@ func (r *importResult) record(p *admin.Planned, err error) {
 		r.Result, r.Order = "imported", p.Order.Order
 	}
 	if err == nil && p.Order.CarrierOrder != nil {
-		r.Detail = p.Order.CarrierOrder.Problem
+		c := p.Order.CarrierOrder
+		if r.Detail = c.Problem; r.Detail == "" && len(c.UnknownFields) > 0 {
+			r.Detail = unknownFields(c)
+		}
 	}
 }

@@ -36,7 +36,11 @@ type Order struct {
 	Unbound     bool   // the numbers have no SIP connection; otherwise they have Connection
 	E911        string // Telnyx: the ID of the emergency address; Sinch: its street
 	DefaultTime bool   // Sinch: the order leaves its time to the project's default, 14:00 Pacific
+	NewField    string // Telnyx: the name of an undocumented field, which has NewValue
 }
+
+// NewValue is the value of an order's NewField.
+const NewValue = "undocumented-secret"
 
 // Connection is the ID of the SIP connection that orders are bound to.
 const Connection = "317771"

@@ -134,19 +134,23 @@ func telnyxOrder(o *Order) []byte {
 	if created.IsZero() {
 		created = time.Date(2026, 2, 1, 10, 7, 15, 527e6, time.UTC)
 	}
+	data := map[string]any{
+		"id": o.ID, "record_type": "porting_order", "customer_reference": o.Customer, "customer_group_reference": nil,
+		"created_at": created.UTC().Format(time.RFC3339Nano), "updated_at": o.Updated.UTC().Format(time.RFC3339Nano),
+		"status": map[string]any{"value": o.Status, "details": details}, "support_key": "sr_123abc", "parent_support_key": parent,
+		"porting_phone_numbers_count": len(o.Numbers), "phone_numbers": numbers, "phone_number_type": "local",
+		"old_service_provider_ocn": o.Losing, "documents": map[string]any{"loa": "64ffb720-04c7-455b-92d6-20fcca92e935", "invoice": nil},
+		"messaging":                  map[string]any{"enable_messaging": o.Texts != "", "messaging_capable": true, "messaging_port_completed": o.Texts == "ported", "messaging_port_status": cmp.Or(o.Texts, "not_applicable")},
+		"phone_number_configuration": map[string]any{"connection_id": orNull(connection), "emergency_address_id": orNull(o.E911)},
+		"misc":                       map[string]any{"type": kind, "remaining_numbers_action": nil, "new_billing_phone_number": nil},
+		"end_user":                   map[string]any{"admin": map[string]any{"entity_name": "Acme Inc", "billing_phone_number": o.Billing, "pin_passcode": "1234"}, "location": map[string]any{"country_code": "US"}},
+		"activation_settings":        map[string]any{"fast_port_eligible": o.OnDemand, "activation_type": map[bool]string{true: "on-demand", false: "scheduled"}[o.Waits], "foc_datetime_requested": due, "foc_datetime_actual": due, "activation_status": nil},
+	}
+	if o.NewField != "" {
+		data[o.NewField] = NewValue
+	}
 	return encoded(map[string]any{
-		"data": map[string]any{
-			"id": o.ID, "record_type": "porting_order", "customer_reference": o.Customer, "customer_group_reference": nil,
-			"created_at": created.UTC().Format(time.RFC3339Nano), "updated_at": o.Updated.UTC().Format(time.RFC3339Nano),
-			"status": map[string]any{"value": o.Status, "details": details}, "support_key": "sr_123abc", "parent_support_key": parent,
-			"porting_phone_numbers_count": len(o.Numbers), "phone_numbers": numbers, "phone_number_type": "local",
-			"old_service_provider_ocn": o.Losing, "documents": map[string]any{"loa": "64ffb720-04c7-455b-92d6-20fcca92e935", "invoice": nil},
-			"messaging":                  map[string]any{"enable_messaging": o.Texts != "", "messaging_capable": true, "messaging_port_completed": o.Texts == "ported", "messaging_port_status": cmp.Or(o.Texts, "not_applicable")},
-			"phone_number_configuration": map[string]any{"connection_id": orNull(connection), "emergency_address_id": orNull(o.E911)},
-			"misc":                       map[string]any{"type": kind, "remaining_numbers_action": nil, "new_billing_phone_number": nil},
-			"end_user":                   map[string]any{"admin": map[string]any{"entity_name": "Acme Inc", "billing_phone_number": o.Billing, "pin_passcode": "1234"}, "location": map[string]any{"country_code": "US"}},
-			"activation_settings":        map[string]any{"fast_port_eligible": o.OnDemand, "activation_type": map[bool]string{true: "on-demand", false: "scheduled"}[o.Waits], "foc_datetime_requested": due, "foc_datetime_actual": due, "activation_status": nil},
-		},
+		"data": data,
 		"meta": map[string]any{"phone_numbers_url": "/v2/porting_phone_numbers?" + url.Values{"filter[porting_order_id]": {o.ID}}.Encode()},
 	})
 }

@@ -38,6 +38,8 @@ type CarrierOrder struct {
 	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the carrier last said so."`
 	Problem    string         `json:"problem,omitempty" doc:"Why the order here does not stand as the carrier says."`
 	Binding    *order.Binding `json:"binding,omitempty" doc:"The SIP connections to which the carrier will deliver calls. Omitted if it does not say."`
+
+	UnknownFields []string `json:"unknown_fields,omitempty" doc:"Fields in the carrier's response that its specification does not list. They are ignored."`
 }
 
 // CarriersBy takes over port orders from carriers.

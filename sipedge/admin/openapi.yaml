@@ -456,6 +456,13 @@ components:
         support_key:
           description: What the carrier's port desk asks for.
           type: string
+        unknown_fields:
+          description: Fields in the carrier's response that its specification does not list. They are ignored.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
       required:
         - carrier
         - id

@@ -67,6 +67,8 @@ type Port struct {
 
 	// Binding is where the carrier will deliver the calls; nil if it does not say.
 	Binding *order.Binding
+	// UnknownFields are the sorted paths of fields that the carrier does not document.
+	UnknownFields []string
 
 	more       string    // the list of its numbers, while that is read
 	reason     string    // why it was canceled

@@ -91,6 +91,7 @@ func (r *Reader) Read(p *Port, body []byte) (more string, err error) {
 	if more, err = dialects[r.Kind].read(r, p, body); err != nil {
 		return "", fmt.Errorf("port order %s of %s: %w", p.ID, r.Carrier, err)
 	}
+	p.noteUnknownFields(r.Kind, body)
 	if len(p.Numbers) > maxNumbers {
 		return "", fmt.Errorf("%s has more than %d numbers in the order", r.Carrier, maxNumbers)
 	}

@@ -51,6 +51,9 @@ func (s *Service) Apply(ctx context.Context, id string, port *carrier.Port, requ
 		err = s.alertOnUnknown(ctx, id, old, port, problem)
 	}
 	if err == nil {
+		err = s.alertOnFields(ctx, id, old, port)
+	}
+	if err == nil {
 		err = s.syncSplit(ctx, doc, port)
 	}
 	if err != nil {
@@ -65,7 +68,7 @@ func (s *Service) Apply(ctx context.Context, id string, port *carrier.Port, requ
 		if port.Updated.Before(l.Updated) {
 			return // another edge has stored a newer answer
 		}
-		if account != nil {
+		if l.UnknownFields = port.UnknownFields; account != nil {
 			l.Binding = account.binding(port)
 		}
 		if port.State != carrier.Unknown { // the next known state is compared with the last known one

@@ -115,6 +115,8 @@ type Link struct {
 
 	Binding *order.Binding `json:"binding,omitempty"` // where the carrier will deliver the calls
 
+	UnknownFields []string `json:"unknown_fields,omitempty"` // in the last response
+
 	Problem string `json:"problem,omitempty"`
 	By      string `json:"by"` // who imported it
 	// Plan is the revision of the plan that was generated from the FOC date. A plan that an operator

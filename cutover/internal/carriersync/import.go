@@ -137,7 +137,7 @@ func (s *Service) Preview(im *Import) Preview {
 		p.Order, _, _ = p.Order.Step(ev, s.now()) // Events has tried it
 	}
 	p.Link.Key, p.Link.Parent, p.Link.Status = im.port.Key, im.port.Parent, im.port.Status
-	p.Link.Binding = im.account.binding(im.port)
+	p.Link.Binding, p.Link.UnknownFields = im.account.binding(im.port), im.port.UnknownFields
 	if problem := withUnknown(refused, im.port); problem != nil {
 		p.Link.Problem = problem.Error()
 	}

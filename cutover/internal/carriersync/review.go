@@ -5,6 +5,8 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
@@ -36,6 +38,29 @@ func (s *Service) alertOnUnknown(ctx context.Context, id string, old *Link, port
 	note := docstore.Alert("carrier_status_unknown", fmt.Sprintf("order %s: %s", id, unknown))
 	note.Order = id
 	return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("order/%s/unknown/%.8x", id, sha256.Sum256([]byte(unknown.Error()))), note)
+}
+
+// alertOnFields pages an operator about unknown fields that no order of the account has shown yet.
+// A field that a carrier adds to its API appears in every order, and one page is enough.
+func (s *Service) alertOnFields(ctx context.Context, id string, old *Link, port *carrier.Port) error {
+	fields := slices.Clone(port.UnknownFields)
+	omit := func(l *Link) {
+		fields = slices.DeleteFunc(fields, func(f string) bool { return l.Carrier == port.Carrier && slices.Contains(l.UnknownFields, f) })
+	}
+	if omit(old); len(fields) == 0 {
+		return nil
+	}
+	links, err := s.links.All(ctx)
+	for i := range links {
+		omit(&links[i].Value)
+	}
+	if err != nil || len(fields) == 0 {
+		return err
+	}
+	list := strings.Join(fields, ", ")
+	note := docstore.Alert("carrier_field_unknown", fmt.Sprintf("order %s: %s sends unknown fields, which are ignored: %s; check the order in the carrier's portal", id, port.Carrier, list))
+	note.Order = id
+	return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("carrier/fields/%.16x", sha256.Sum256([]byte(port.Carrier+" "+list))), note)
 }
 
 // withUnknown adds the values that could not be interpreted to the problem of an order.

@@ -63,7 +63,8 @@ func linkView(doc docstore.Doc[carriersync.Link]) *admin.CarrierOrder {
 		return nil
 	}
 	l := &doc.Value
-	return &admin.CarrierOrder{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, Parent: l.Parent, Status: l.Status, Problem: l.Problem, Fetched: optional(l.Fetched), Binding: l.Binding}
+	return &admin.CarrierOrder{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, Parent: l.Parent, Status: l.Status, Problem: l.Problem, Fetched: optional(l.Fetched), Binding: l.Binding,
+		UnknownFields: l.UnknownFields}
 }
 
 // Activate implements admin.ActivationDesk.

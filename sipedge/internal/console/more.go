@@ -110,6 +110,9 @@ func (c *Console) order(v *visit) error {
 	if x := o.CarrierOrder; x != nil && x.Problem != "" {
 		p.Correct = append(p.Correct, brief.Todo{Text: brief.Upper(x.Problem), Do: "Its carrier is " + x.Carrier + ", and calls it " + x.ID + "."})
 	}
+	if x := o.CarrierOrder; x != nil && len(x.UnknownFields) > 0 {
+		p.Correct = append(p.Correct, brief.Todo{Text: "Unknown fields from the carrier: " + strings.Join(x.UnknownFields, ", "), Do: "Check order " + x.ID + " in the portal of " + x.Carrier + "."})
+	}
 	list, err := v.api.ListCutovers(v.ctx(), where("order="+o.Order))
 	if err != nil {
 		return err

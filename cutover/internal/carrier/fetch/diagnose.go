@@ -2,8 +2,6 @@ package fetch
 
 import (
 	"context"
-	"encoding/json"
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"maps"
@@ -109,8 +107,8 @@ func listStep(orders []carrier.Listed) Step {
 }
 
 func (c *Client) orderStep(ctx context.Context, o carrier.Listed) Step {
-	fields := map[string]bool{}
-	p, err := c.port(ctx, o.ID, func(body []byte) { collectFields(fields, body) })
+	var fields []string
+	p, err := c.port(ctx, o.ID, func(body []byte) { fields = append(fields, carrier.Structure(body)...) })
 	if err == nil {
 		_, err = c.Comments(ctx, o.ID)
 	}
@@ -129,8 +127,12 @@ func (c *Client) orderStep(ctx context.Context, o carrier.Listed) Step {
 		if err := p.Unrecognized(); err != nil {
 			s.Result, s.Summary = Warning, s.Summary+"; "+err.Error()
 		}
+		if len(p.UnknownFields) > 0 {
+			s.Result, s.Summary = Warning, s.Summary+"; unknown fields: "+strings.Join(p.UnknownFields, ", ")
+		}
 	}
-	s.Fields = slices.Sorted(maps.Keys(fields))
+	slices.Sort(fields)
+	s.Fields = slices.Compact(fields)
 	return s
 }
 
@@ -171,45 +173,4 @@ func (c *Client) webhookStep(ctx context.Context) Step {
 		s.Summary += " (subscriptions v2 are not listed)"
 	}
 	return s
-}
-
-// collectFields adds the paths and types of the values in a JSON or XML document.
-func collectFields(fields map[string]bool, body []byte) {
-	var walk func(path string, v any)
-	walk = func(path string, v any) {
-		switch v := v.(type) {
-		case map[string]any:
-			for key, child := range v {
-				if strings.ContainsAny(key[:min(1, len(key))], "+0123456789") { // data used as a key
-					key = "*"
-				}
-				walk(path+"."+key, child)
-			}
-		case []any:
-			for _, child := range v {
-				walk(path+"[]", child)
-			}
-		default:
-			fields[fmt.Sprintf("%s: %T", path, v)] = true
-		}
-	}
-	var document any
-	if json.Unmarshal(body, &document) == nil {
-		walk("", document)
-		return
-	}
-	var open []string
-	for d := xml.NewDecoder(strings.NewReader(string(body))); len(open) < 16; {
-		token, err := d.Token()
-		if err != nil {
-			return
-		}
-		switch token := token.(type) {
-		case xml.StartElement:
-			open = append(open, token.Name.Local)
-			fields[strings.Join(open, "/")] = true
-		case xml.EndElement:
-			open = open[:len(open)-1]
-		}
-	}
 }

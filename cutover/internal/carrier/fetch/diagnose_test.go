@@ -42,3 +42,12 @@ func TestDiagnose(t *testing.T) {
 		}
 	}
 }
+
+func TestDiagnoseReportsUnknownFields(t *testing.T) {
+	sim := carriersim.New("telnyx", "secret")
+	sim.Set(carriersim.Order{ID: "77", Status: "submitted", NewField: "risk_hold", Numbers: []carriersim.Number{{Number: "+12025550100"}}})
+	s := client(t, "telnyx", sim).Diagnose(t.Context())[2]
+	if s.Result != Warning || !strings.HasSuffix(s.Summary, "unknown fields: data.risk_hold") || strings.Contains(fmt.Sprint(s), carriersim.NewValue) {
+		t.Errorf("%+v", s)
+	}
+}

@@ -37,6 +37,8 @@ var documentedElsewhere = map[string]string{
 	"telnyx rejection_code":           "guide: Port-out orders",
 	"telnyx filter[porting_order_id]": "example of meta.phone_numbers_url",
 	"bandwidth ActualFocDate":         "guide: Toll Free Automated Activation; example of a port-out order",
+	"bandwidth ActualFOCDate":         "example of the order list",
+	"bandwidth PON":                   "example of the order list",
 	"bandwidth Tn":                    "examples of the other rate center lists; the schema spells it TN",
 }
 
@@ -77,8 +79,11 @@ func TestSpecs(t *testing.T) {
 					o.Numbers = append(o.Numbers, carriersim.Number{Number: fmt.Sprintf("+120255501%02d", n), Status: ofNumber})
 				}
 				sim.Set(o)
-				must(api.Port(ctx, c.id))
+				if p, err := api.Port(ctx, c.id); err != nil || len(p.UnknownFields) > 0 {
+					t.Errorf("%s: %v, unknown fields %v", state, err, p.UnknownFields)
+				}
 			}
+			checkKnownFields(t, kind, doc)
 			sim.SetWebhook("https://edge.example.net/hook")
 			sim.SetLine("+12025550101", carriersim.Line{Blocked: "no coverage", Serves: "North"})
 			must(api.Orders(ctx))
