@@ -80,10 +80,14 @@ func (p *provider) discover() (*oidc.Provider, error) {
 
 func (p *provider) client(found *oidc.Provider, r *http.Request) *oauth2.Config {
 	back := url.URL{Scheme: "http", Host: r.Host, Path: Prefix + "oidc/back"}
-	if r.TLS != nil {
+	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" { // the provider accepts only a registered URI
 		back.Scheme = "https"
 	}
-	return &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back.String(), Scopes: []string{oidc.ScopeOpenID}}
+	scopes := []string{oidc.ScopeOpenID}
+	if p.Issuer == "https://accounts.google.com" { // its guide requires email or profile
+		scopes = append(scopes, "email")
+	}
+	return &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back.String(), Scopes: scopes}
 }
 
 // leave remembers a log-in until it comes back.

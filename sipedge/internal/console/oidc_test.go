@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/zitadel/oidc/v3/example/server/exampleop"
 	"github.com/zitadel/oidc/v3/example/server/storage"
 )
@@ -72,5 +73,17 @@ func TestLogInByAnOpenIDProvider(t *testing.T) {
 	// A way back that another browser has begun leads nowhere.
 	if code, _, _ := stranger.get("/console/oidc/back?state=x&code=y"); code != http.StatusForbidden {
 		t.Errorf("a foreign way back: %d", code)
+	}
+}
+
+func TestAuthorizationRequestBehindProxy(t *testing.T) {
+	r := httptest.NewRequest(http.MethodGet, "http://edge.example.net/console/oidc/", nil)
+	r.Header.Set("X-Forwarded-Proto", "https")
+	for issuer, scopes := range map[string]string{"https://id.example.com": "openid", "https://accounts.google.com": "openid email"} {
+		p := provider{OIDC: OIDC{Issuer: issuer}}
+		c := p.client(&oidc.Provider{}, r)
+		if c.RedirectURL != "https://edge.example.net/console/oidc/back" || strings.Join(c.Scopes, " ") != scopes {
+			t.Errorf("%s: %s, scopes %v", issuer, c.RedirectURL, c.Scopes)
+		}
 	}
 }
