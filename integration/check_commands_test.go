@@ -76,3 +76,37 @@ func TestCheckKnowsEveryCommandInScripts(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestCheckTriesCommandsOnClusterAndSentinel(t *testing.T) {
+	t.Parallel()
+	for _, mode := range []string{"cluster", "sentinel"} {
+		t.Run(mode, func(t *testing.T) {
+			t.Parallel()
+			l := lab.New(t)
+			masters, config := []*lab.Redis{l.Redis}, "  mode: "+mode+"\n  writer: { username: writer, password: secret }\n"
+			if mode == "cluster" {
+				masters = lab.RedisCluster(t)
+				config += "  addresses: [ \"" + masters[0].Addr() + "\" ]\n"
+			} else {
+				lab.NewRedis(t).Follow(t, l.Redis)
+				config += "  sentinel_master: numbers\n  addresses: [ \"" + lab.Sentinel(t, l.Redis) + "\" ]\n"
+			}
+			l.Edit("  mode: standalone\n  addresses: [ \"127.0.0.1:6379\" ]\n", config)
+			for _, c := range []struct {
+				rule, want string
+				code       int
+			}{{"+@all", ": ok: ", 0}, {"-wait", "rejected commands: WAIT", 3}, {"-xadd", "rejected commands: XADD", 3}} {
+				for _, master := range masters {
+					rdb := master.Client()
+					defer rdb.Close()
+					if err := rdb.Do(t.Context(), "ACL", "SETUSER", "writer", "on", ">secret", "~*", "+@all", c.rule).Err(); err != nil {
+						t.Fatal(err)
+					}
+				}
+				if out, code := l.Run("check", "--config", l.WriteConfig("edge")); code != c.code || !strings.Contains(out, c.want) {
+					t.Errorf("%s: exit code %d, want %d and %q\n%s", c.rule, code, c.code, c.want, out)
+				}
+			}
+		})
+	}
+}
