@@ -19,6 +19,8 @@ translate: outcomes
 retries_on: [ 500, 501, 502, 503, 504, 505, 513, 580 ]
 late_2xx: ack_bye
 # All regions (https://docs.cloud.google.com/contact-center/ccai-platform/docs/byoc-ip-allow-list).
+# That page lists 216.147.0.0/18 and 168.100.64.0/18 for media only, but others cite
+# Vonage for them as SIP sources too. Add them if calls come from unknown sources.
 sources: [ 216.147.0.1, 216.147.0.2, 216.147.1.1, 216.147.1.2, 216.147.2.1, 216.147.2.2,
            216.147.3.1, 216.147.3.2, 216.147.4.1, 216.147.4.2, 216.147.5.1, 216.147.5.2 ]
 sources_as_of: 2026-10-03
