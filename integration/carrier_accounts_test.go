@@ -1,6 +1,8 @@
 package integration
 
 import (
+	"crypto/ed25519"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"net/http"
@@ -24,6 +26,9 @@ type carrierFleet struct {
 	telnyx, bandwidth, sinch *carriersim.Carrier
 }
 
+// telnyxKey signs the simulated webhooks.
+var telnyxKey = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+
 func newCarrierFleet(t *testing.T) *carrierFleet {
 	f := &carrierFleet{telnyx: carriersim.New("telnyx", "t-secret"), bandwidth: carriersim.New("bandwidth", "b-secret"), sinch: carriersim.New("sinch", "s-secret")}
 	var urls []any
@@ -37,13 +42,13 @@ carriers:
   listen: "127.0.0.9:8080"
   poll: 300ms
   accounts:
-    - { name: telnyx, url: "%[1]s/v2", token: t-secret, connections: [ other ] }
+    - { name: telnyx, url: "%[1]s/v2", token: t-secret, connections: [ other ], webhook: { key: "%[4]s" } }
     - { name: bandwidth, account: "20", url: "%[2]s/api/v2", token_url: "%[2]s/oauth2/token", client_id: CLI-1, client_secret: b-secret,
         webhook: { username: bw, key: hook-secret } }
     - { name: sinch, account: "20", url: "%[3]s/v1", token_url: "%[3]s/oauth2/token", client_id: key, client_secret: s-secret, auto_import: true }
 
 limits:
-`, urls...)})
+`, append(urls, base64.StdEncoding.EncodeToString(telnyxKey.Public().(ed25519.PublicKey)))...)})
 	return f
 }
 
@@ -149,7 +154,7 @@ func TestCarrierAccountsAreCheckedAndImported(t *testing.T) {
 	}
 	shown := f.prints([]string{"unknown fields from the carrier: data.risk_hold"}, 0, "orders", "show", "telnyx-tx-7005")
 	journal := f.does(viv, 0, 0, "journal", "--json")
-	if strings.Count(journal, `"carrier_field_unknown"`) != 1 || strings.Contains(shown+journal, carriersim.NewValue) {
+	if strings.Count(journal, `"kind": "carrier_field_unknown"`) != 1 || strings.Contains(shown+journal, carriersim.NewValue) {
 		t.Errorf("want one alert without the value:\n%s\n%s", shown, journal)
 	}
 
@@ -182,9 +187,30 @@ func TestPortOutsCanBeJudged(t *testing.T) {
 	f.await("telnyx-r-2", "an authorized request", func(o *admin.Order) bool { return o.PortOut != nil && o.PortOut.State == "released" })
 	f.journaled("port_out_lost")
 
+	// Telnyx reports the PIN only in a webhook. Later lists keep the result.
+	hooks := fmt.Sprintf("http://127.0.0.9:%d/v1/carriers/", f.labs[1].Port("8080"))
+	request = carriersim.PortOut{ID: "r-3", Status: "pending", Numbers: []string{"+12025550004"}, Inserted: time.Now()}
+	for attempt, want := range map[string]string{pin: "match", wrongPIN: "mismatch"} {
+		f.telnyx.SetPortOut(request)
+		lab.Until(t, patience, "the webhook to be accepted", func() bool {
+			r, err := (&carriersim.Hook{Kind: "telnyx", Private: telnyxKey, PortOut: true, PIN: attempt}).Request(hooks+"telnyx/webhook", "r-3", time.Now())
+			if err != nil {
+				t.Fatal(err)
+			}
+			w, err := http.DefaultClient.Do(r)
+			return err == nil && w.Body.Close() == nil && w.StatusCode == http.StatusNoContent
+		})
+		request.Name = "Name " + want
+		f.telnyx.SetPortOut(request)
+		f.await("telnyx-r-3", "the next list", func(o *admin.Order) bool {
+			return strings.Contains(fmt.Sprint(o.PortOut.Review), request.Name)
+		})
+		shown += f.prints([]string{"pin - " + want}, 0, "orders", "show", "telnyx-r-3")
+	}
+
 	// Bandwidth sends its credentials only after a challenge.
 	ask := func(authorized bool) (*http.Response, error) {
-		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, fmt.Sprintf("http://127.0.0.9:%d/v1/carriers/bandwidth/webhook", f.labs[1].Port("8080")),
+		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, hooks+"bandwidth/webhook",
 			strings.NewReader(carriersim.PortOutQuestion("PON-1", wrongPIN, "+12025550003")))
 		if err != nil {
 			return nil, err

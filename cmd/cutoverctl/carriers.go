@@ -41,7 +41,7 @@ func (c *carriersCheckCmd) Run(ctx context.Context, d *desk) error {
 		var rows [][]any
 		for i := range all.Checks {
 			x := &all.Checks[i]
-			rows = append(rows, []any{x.Carrier, x.Check, cell{x.Result, shades[x.Result]}, strings.TrimSuffix(x.Summary+": "+x.Private, ": ")})
+			rows = append(rows, []any{x.Carrier, x.Check, cell{x.Result, shades[x.Result]}, strings.TrimSuffix(x.Summary+" ("+x.Private+")", " ()")})
 		}
 		p.table([]string{"CARRIER", "CHECK", "RESULT", "DETAIL"}, rows)
 	})

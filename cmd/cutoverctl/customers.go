@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"golang.org/x/term"
@@ -99,6 +100,8 @@ func drawReview(p *paper, r *admin.PortOutReview) {
 	}
 	p.table([]string{"FIELD", "IN THE REQUEST", "RESULT"}, rows)
 	if r.Customer == "" {
-		p.line("%s", p.in(wary, "nothing was compared: the numbers do not all belong to one customer"))
+		p.line("%s", p.in(wary, "nothing was compared: the numbers have no customer_assignment, or not the same one"))
+	} else if slices.ContainsFunc(r.Fields, func(f admin.PortOutField) bool { return f.Result == "not_on_file" }) {
+		p.line("%s", p.in(faint, printable(fmt.Sprintf("add what is not on file with: cutoverctl customers set %q", r.Customer))))
 	}
 }

@@ -59,7 +59,8 @@ func (c *Carrier) bandwidthList(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "page and size are required", http.StatusBadRequest)
 		return
 	}
-	all = slices.DeleteFunc(all, func(o Order) bool { return o.Status == "DRAFT" || first != "1" && o.ID < first })
+	drafts := r.URL.Query().Get("status") == "draft"
+	all = slices.DeleteFunc(all, func(o Order) bool { return (o.Status == "DRAFT") != drafts || first != "1" && o.ID < first })
 	fmt.Fprintf(w, "<LNPResponseWrapper><TotalCount>%d</TotalCount><Links>", len(all))
 	if len(all) > size {
 		fmt.Fprintf(w, `<next>Link=&lt;http://%s/v1.0/accounts/20/portins?page=%s&amp;size=%d&gt;;rel="next";</next>`, html.EscapeString(r.Host), all[size].ID, size)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"encoding/xml"
 	"fmt"
+	"html"
 	"io"
 	"net/http"
 	"path"
@@ -39,7 +40,7 @@ func (c *Carrier) Changed() []string {
 //
 // Assumed, and not confirmed by a source:
 //
-//   - Every carrier declines with 422 and Telnyx's error 10015, and answers 400 to a body that it cannot read.
+//   - Sinch declines as Telnyx does, with 422 and error 10015. Every carrier answers 400 to a body that it cannot read.
 //   - A second actions/activate succeeds. Dates and hours are not checked.
 func (c *Carrier) change(w http.ResponseWriter, r *http.Request) {
 	var body struct {
@@ -85,6 +86,10 @@ func (c *Carrier) change(w http.ResponseWriter, r *http.Request) {
 	c.changed = append(c.changed, strings.Join(strings.Fields(strings.Join(words, " ")), " "))
 	c.mu.Unlock()
 	switch o, isOrder := c.get(id); {
+	case why != "" && c.Kind == "bandwidth":
+		w.Header().Set("Content-Type", "application/xml")
+		w.WriteHeader(http.StatusBadRequest)
+		fmt.Fprintf(w, "<ActivationStatusResponse><ResponseStatus><ErrorCode>7342</ErrorCode><Description>%s</Description></ResponseStatus></ActivationStatusResponse>", html.EscapeString(why))
 	case why != "":
 		w.WriteHeader(http.StatusUnprocessableEntity)
 		answer(w, map[string]any{"errors": []any{map[string]any{"code": "10015", "title": "Bad Request", "detail": why}}})

@@ -21,7 +21,10 @@ type Hook struct {
 	Key     string             // the others
 	User    string             // of basic authentication
 	PortOut bool               // about numbers that leave (Telnyx)
+	PIN     string             // that the gaining carrier submitted for a port-out
 }
+
+const eventID = "eef3340b-8903-4466-b445-89b697315a3a"
 
 // Request is a webhook about an order, signed at an instant in the carrier's way.
 // The bodies are cut down to what names the order. Sources:
@@ -47,9 +50,9 @@ func (h *Hook) Request(url, order string, at time.Time) (*http.Request, error) {
 	body := fmt.Sprintf(`{"type":"ORDER_UPDATED","orderId":"%s"}`, order)
 	switch {
 	case h.Kind == "telnyx" && h.PortOut:
-		body = fmt.Sprintf(`{"data":{"event_type":"portout.status_changed","id":"e-1","payload":{"id":"%s","status":"pending"},"record_type":"event"}}`, order)
+		body = fmt.Sprintf(`{"data":{"event_type":"portout.status_changed","id":"%s","payload":{"id":"%s","status":"pending","attempted_pin":%q},"record_type":"event"}}`, eventID, order, h.PIN)
 	case h.Kind == "telnyx":
-		body = fmt.Sprintf(`{"data":{"event_type":"porting_order.status_changed","id":"e-1","payload":{"id":"%s","status":{"value":"submitted"}},"record_type":"event"}}`, order)
+		body = fmt.Sprintf(`{"data":{"event_type":"porting_order.status_changed","id":"%s","payload":{"id":"%s","status":{"value":"submitted"}},"record_type":"event"}}`, eventID, order)
 	case h.Kind == "bandwidth":
 		body = fmt.Sprintf("<Notification><Status>FOC</Status><OrderType>portins</OrderType><OrderId>%s</OrderId></Notification>", order)
 	case h.Kind == "twilio":

@@ -37,6 +37,15 @@ func (r *Reader) ListsOrders() bool {
 // FindOrders returns the path of the first page of port orders. ListsOrders must be true.
 func (r *Reader) FindOrders() string { return dialects[r.Kind].(lister).listPath(r, "") }
 
+// DraftFilter returns the suffix that makes the path of a page list drafts, or "" if the list has
+// them anyway.
+func (r *Reader) DraftFilter() string {
+	if r.Kind == "bandwidth" {
+		return "&status=draft"
+	}
+	return ""
+}
+
 // ReadOrders parses a page of port orders and returns the path of the next one, if any.
 func (r *Reader) ReadOrders(body []byte) (orders []Listed, more string, err error) {
 	l := dialects[r.Kind].(lister)

@@ -41,6 +41,22 @@ func (r *Reader) NamesPortOut(body []byte) bool {
 	return len(types) > 0 && strings.HasPrefix(types[0], "portout.")
 }
 
+// AttemptedPIN returns the PIN that the gaining carrier submitted for an open request, or "". Telnyx
+// reports it only in the webhook portout.status_changed.
+func (r *Reader) AttemptedPIN(body []byte) (id, pin string) {
+	var event any
+	if !r.NamesPortOut(body) || json.Unmarshal(body, &event) != nil {
+		return "", ""
+	}
+	payload := func(key string) string {
+		return append(append(find(event, "data.payload."+key), find(event, "payload."+key)...), "")[0]
+	}
+	if telnyxPortOuts[stateKey(payload("status"))] != portout.Wanted {
+		return "", ""
+	}
+	return payload("id"), strings.TrimSpace(payload("attempted_pin"))
+}
+
 // FindPortOuts is where the API lists the requests that came since an instant:
 // https://developers.telnyx.com/api-reference/number-portout/list-portout-requests
 func (r *Reader) FindPortOuts(since time.Time) (string, error) {

@@ -66,10 +66,10 @@ func (p *Port) reject(label string, all numberReasons) {
 	}
 }
 
-// exclude records why numbers have left the order.
-func (p *Port) exclude(all numberReasons) {
+// explainNumbers records reasons that reject nothing, such as why numbers have left the order.
+func (p *Port) explainNumbers(label string, all numberReasons) {
 	for _, r := range all {
-		p.explain(Fault{Code: "removed " + someNumbers(r.numbers), Text: r.text})
+		p.explain(Fault{Code: label + someNumbers(r.numbers), Text: r.text})
 	}
 }
 

@@ -79,7 +79,7 @@ func (sinch) read(r *Reader, p *Port, body []byte) (string, error) {
 	r.status(p, o.Status)
 	p.Customer, p.Comments, p.Binding = clean(o.Reference), r.sinchNotes(o.Notes), &order.Binding{}
 	zone := r.sinchZone(p, o.Schedule.Zone)
-	var rejected, excluded, features, addresses numberReasons
+	var rejected, excluded, others, features, addresses numberReasons
 	var dates focRange
 	for i := range o.Numbers {
 		n := &o.Numbers[i]
@@ -97,6 +97,8 @@ func (sinch) read(r *Reader, p *Port, body []byte) (string, error) {
 			rejected.add(number, n.Reject, n.Exclusion)
 		case one.Out || status == "canceled" && n.Reject+n.Exclusion != "":
 			excluded.add(number, n.Exclusion, n.Reject)
+		case !one.Active && n.Reject+n.Exclusion != "":
+			others.add(number, n.Reject, n.Exclusion)
 		}
 		if one.Out {
 			continue
@@ -110,7 +112,8 @@ func (sinch) read(r *Reader, p *Port, body []byte) (string, error) {
 		}
 	}
 	p.reject("REJECTED ", rejected)
-	p.exclude(excluded)
+	p.explainNumbers("removed ", excluded)
+	p.explainNumbers("", others)
 	for _, f := range features {
 		p.remark("feature excluded for " + someNumbers(f.numbers) + ": " + f.text)
 	}

@@ -53,7 +53,7 @@ func (twilio) read(r *Reader, p *Port, body []byte) (string, error) {
 	p.Customer = clean(o.Losing.Customer)
 	p.Billing, _ = international(o.Losing.Billing)
 	counts := map[string]int{}
-	var rejected, excluded numberReasons
+	var rejected, excluded, others numberReasons
 	var dates focRange
 	for _, n := range o.Numbers {
 		number, err := international(n.Number)
@@ -78,6 +78,8 @@ func (twilio) read(r *Reader, p *Port, body []byte) (string, error) {
 		case one.Out || one.Active:
 		case status == "rejected", n.NotPortable != "", given && p.State == Exception:
 			rejected.add(number, reasons...)
+		case n.Reject != "":
+			others.add(number, reasons...)
 		}
 	}
 	if !dates.first.day.IsZero() {
@@ -94,7 +96,8 @@ func (twilio) read(r *Reader, p *Port, body []byte) (string, error) {
 	}
 	p.explain(Fault{Text: clean(o.Cancellation)})
 	p.reject("", rejected)
-	p.exclude(excluded)
+	p.explainNumbers("removed ", excluded)
+	p.explainNumbers("", others)
 	p.checkRange(&dates)
 	return "", nil
 }

@@ -55,6 +55,7 @@ type Evidence interface {
 type PortOuts interface {
 	Observe(ctx context.Context, name, kind string, reported *carrier.PortOut) error
 	Completed(ctx context.Context, name, kind string, reported *carrier.PortOut) error
+	ComparePIN(ctx context.Context, name, id, pin string) error
 	AnswerQuestion(ctx context.Context, name, kind string, q *carrier.Question, reply func([]byte) error) bool
 }
 

@@ -67,7 +67,7 @@ func (s *Service) Webhooks() http.Handler {
 			}
 		} else if s.Notify(r.Context(), name, account, body) != nil {
 			http.Error(w, "try again", http.StatusServiceUnavailable)
-		} else {
+		} else if account.Seal.Kind != "bandwidth" { // Bandwidth records any status but 200 as a failure
 			w.WriteHeader(http.StatusNoContent)
 		}
 	})
@@ -78,7 +78,11 @@ func (s *Service) Webhooks() http.Handler {
 // whose ID appears in the body, as due.
 func (s *Service) Notify(ctx context.Context, name string, account *Account, body []byte) error {
 	if account.NamesPortOut(body) {
-		return s.putNotice(ctx, name)
+		err := s.putNotice(ctx, name)
+		if id, pin := account.AttemptedPIN(body); err == nil && pin != "" {
+			err = s.cfg.PortOuts.ComparePIN(ctx, name, id, pin)
+		}
+		return err
 	}
 	if done := account.PortOutDone(body); done != nil {
 		return s.cfg.PortOuts.Completed(ctx, name, account.Seal.Kind, done)

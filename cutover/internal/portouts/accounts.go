@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
@@ -21,6 +22,7 @@ import (
 const (
 	accountKind  = "customer_accounts"
 	maxPINLength = 64
+	pinTimeout   = 5 * time.Second // how long a PIN waits for its request to be listed
 )
 
 // accountID is the document ID of a customer's record. Names that are routing.SameName share one.
@@ -135,9 +137,63 @@ func (s *Service) refreshReview(ctx context.Context, doc Request, reported *carr
 	}
 	review, err := s.review(ctx, reported)
 	s.log.Failure("cannot read customer's record", err, "order", doc.ID) // the request matters more
-	if old := doc.Value.Review; err != nil || review == nil || old != nil && *old == *review {
+	if err != nil || review == nil {
+		return doc, nil
+	}
+	old := doc.Value.Review
+	if old != nil && reported.PIN == "" && old.PIN != portout.NotSent { // the PIN came in a webhook
+		if review.PIN = old.PIN; !routing.SameName(old.Customer, review.Customer) {
+			review.PIN = portout.NotChecked
+		}
+	}
+	if old != nil && *old == *review {
 		return doc, nil
 	}
 	doc.Value.Review = review
 	return s.requests.Put(ctx, doc, ledger.Note{})
+}
+
+// ComparePIN stores whether a PIN from a carrier's webhook matches the customer's record. The PIN
+// itself is never stored, so the call waits for a new request to be listed. If that takes too long,
+// it returns an error, and the carrier repeats the webhook.
+func (s *Service) ComparePIN(ctx context.Context, name, id, pin string) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinTimeout) // the carrier may hang up sooner
+	defer cancel()
+	for {
+		all, err := s.requests.All(ctx)
+		if err != nil {
+			return err
+		}
+		if i := slices.IndexFunc(all, func(doc Request) bool { return doc.Value.Carrier == name && doc.Value.ID == id }); i >= 0 {
+			return s.storePINResult(ctx, all[i].ID, pin)
+		}
+		if !docstore.Sleep(ctx, questionPoll) {
+			return fmt.Errorf("%s has not listed port-out %.80q yet", name, id)
+		}
+	}
+}
+
+func (s *Service) storePINResult(ctx context.Context, id, pin string) error {
+	o, err := s.cfg.Orders.Orders().Get(ctx, id)
+	if err != nil {
+		return err
+	}
+	customer := s.customerOf(o.Value.Order.Numbers)
+	account, err := s.Account(ctx, customer)
+	if err != nil {
+		return err
+	}
+	_, err = s.requests.Update(ctx, id, func(doc *Request) (ledger.Note, error) {
+		if !doc.Exists() {
+			return ledger.Note{}, docstore.ErrUnchanged
+		}
+		var sent portout.Subscriber
+		if old := doc.Value.Review; old != nil {
+			sent = old.Sent
+		}
+		doc.Value.Review = new(account.Review(sent, pin))
+		doc.Value.Review.Customer = customer
+		return ledger.Note{}, nil
+	})
+	return err
 }

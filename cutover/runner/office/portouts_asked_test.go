@@ -73,7 +73,7 @@ func TestACarrierCallsForTheAnswer(t *testing.T) {
 		all, err := h.Orders(t.Context())
 		return err == nil && len(all) == 1 && all[0].PortOut.State == "refused" && all[0].PortingState == "settled"
 	})
-	if got := calls(carriersim.PortOutDone("4299b1ad", "+12025550001")); !strings.HasPrefix(got, "204") {
+	if got := calls(carriersim.PortOutDone("4299b1ad", "+12025550001")); !strings.HasPrefix(got, "200") {
 		t.Errorf("numbers have left: %q", got)
 	}
 	h.until("the numbers to be gone", func() bool {
@@ -114,7 +114,7 @@ func TestNumbersThatLeftUnasked(t *testing.T) {
 	h.servesNumbers(nil)
 	for _, number := range []string{"+12025559999", "+12025550003"} {
 		for range 2 {
-			if got := calls(carriersim.PortOutDone("4299b1ad", number)); !strings.HasPrefix(got, "204") {
+			if got := calls(carriersim.PortOutDone("4299b1ad", number)); !strings.HasPrefix(got, "200") {
 				t.Errorf("%s: %q", number, got)
 			}
 		}

@@ -112,7 +112,7 @@ func (c *Client) orderStep(ctx context.Context, o carrier.Listed) Step {
 	if err == nil {
 		_, err = c.Comments(ctx, o.ID)
 	}
-	s := Step{Name: "order", Result: Passed, Private: o.ID}
+	s := Step{Name: "order", Result: Passed, Private: "order " + o.ID}
 	if err != nil {
 		if s = failure("order", err); o.State == carrier.Draft {
 			s.Result = Warning
@@ -168,7 +168,7 @@ func (c *Client) webhookStep(ctx context.Context) Step {
 			return Step{Name: name, Result: Passed, Summary: "registered at the carrier", Private: u.Scheme + "://" + u.Host + u.Path} // the rest may be a secret
 		}
 	}
-	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("none of %d registered URLs ends in %s; register it at the carrier, or rely on polling", len(urls), path)}
+	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("no registered URL ends in %s (%d found); register it at the carrier, or rely on polling", path, len(urls))}
 	if c.account.Kind == "bandwidth" {
 		s.Summary += " (subscriptions v2 are not listed)"
 	}

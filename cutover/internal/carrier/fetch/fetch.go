@@ -135,19 +135,28 @@ func (c *Client) ListsOrders() bool { return c.account.ListsOrders() }
 // Orders lists the port orders of the account. ListsOrders must be true. Errors as those of Port.
 func (c *Client) Orders(ctx context.Context) (all []carrier.Listed, err error) {
 	seen := map[string]bool{}
-	err = c.pages(ctx, orderList, c.account.FindOrders(), func(_ string, body []byte) (string, error) {
-		page, more, err := c.account.ReadOrders(body)
-		before := len(all)
-		for _, o := range page {
-			if !seen[o.ID] { // a new order shifts the pages
-				seen[o.ID], all = true, append(all, o)
+	list := func(filter string) error {
+		return c.pages(ctx, orderList, c.account.FindOrders()+filter, func(_ string, body []byte) (string, error) {
+			page, more, err := c.account.ReadOrders(body)
+			before := len(all)
+			for _, o := range page {
+				if !seen[o.ID] { // a new order shifts the pages
+					seen[o.ID], all = true, append(all, o)
+				}
 			}
-		}
-		if len(all) == before {
-			more = ""
-		}
-		return more, err
-	})
+			if len(all) == before || more == "" {
+				return "", err
+			}
+			return more + filter, err
+		})
+	}
+	if err = list(""); err != nil || c.account.DraftFilter() == "" {
+		return all, err
+	}
+	var refused *RefusedError
+	if err = list(c.account.DraftFilter()); errors.As(err, &refused) {
+		return all, nil // a draft appears in the first list once it is submitted
+	}
 	return all, err
 }
 
@@ -184,6 +193,9 @@ func (c *Client) ListsPortOuts() bool { return c.account.ListsPortOuts() }
 
 // NamesPortOut says whether a webhook of the carrier is about such a request.
 func (c *Client) NamesPortOut(body []byte) bool { return c.account.NamesPortOut(body) }
+
+// AttemptedPIN returns the port-out request and the PIN that a webhook reports, if any.
+func (c *Client) AttemptedPIN(body []byte) (id, pin string) { return c.account.AttemptedPIN(body) }
 
 // PortOutQuestion reads a webhook that asks whether numbers may leave, nil when it is another one.
 func (c *Client) PortOutQuestion(body []byte, key string) *carrier.Question {

@@ -116,3 +116,22 @@ func TestTwilioManualPortingIsPortable(t *testing.T) {
 		}
 	}
 }
+
+func TestBandwidthDraftsAreListed(t *testing.T) {
+	sim := carriersim.New("bandwidth", "secret")
+	sim.Set(carriersim.Order{ID: "77", Status: "FOC"})
+	for i := range 301 {
+		sim.Set(carriersim.Order{ID: strconv.Itoa(1000 + i), Status: "DRAFT"})
+	}
+	for status, want := range map[int]int{http.StatusOK: 302, http.StatusBadRequest: 1} {
+		all, err := client(t, "bandwidth", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Query().Has("status") {
+				w.WriteHeader(status)
+			}
+			sim.ServeHTTP(w, r)
+		})).Orders(t.Context())
+		if err != nil || len(all) != want {
+			t.Errorf("drafts get %d: %d orders, %v; want %d", status, len(all), err, want)
+		}
+	}
+}

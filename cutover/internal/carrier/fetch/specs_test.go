@@ -38,6 +38,7 @@ var documentedElsewhere = map[string]string{
 	"telnyx filter[porting_order_id]": "example of meta.phone_numbers_url",
 	"bandwidth ActualFocDate":         "guide: Toll Free Automated Activation; example of a port-out order",
 	"bandwidth ActualFOCDate":         "example of the order list",
+	"bandwidth SubscriberName":        "guide: Portout Validation Webhook",
 	"bandwidth PON":                   "example of the order list",
 	"bandwidth Tn":                    "examples of the other rate center lists; the schema spells it TN",
 }
@@ -101,6 +102,14 @@ func TestSpecs(t *testing.T) {
 				must(nil, api.AnswerPortOut(ctx, uuid, "the PIN is wrong", false))
 				must(nil, api.AnswerPortOut(ctx, uuid, "released", true))
 			}
+			if p, _ := api.Port(ctx, c.id); api.Activates() && kind != "sinch" { // its operations have no error responses
+				sim.Decline("not yet allowed")
+				if err := api.Activate(ctx, c.id, p); err == nil || !strings.Contains(err.Error(), "(Bad Request: not yet allowed)") && !strings.Contains(err.Error(), "(not yet allowed)") {
+					t.Errorf("declined activation: %v", err)
+				}
+			}
+			v.checkWebhooks(c.id)
+			v.checkTokenURL()
 			total := 0
 			for _, n := range v.operations {
 				total += n
@@ -110,7 +119,7 @@ func TestSpecs(t *testing.T) {
 	}
 }
 
-var portingPath = regexp.MustCompile(`(?i)/(port(ing|ins|outs|ability)[a-z_]*|lnpchecker|subscriptions|configuration|number_lookup)(/|$)`)
+var portingPath = regexp.MustCompile(`(?i)/(port(ing|ins|outs|ability)[a-z_]*|lnpchecker|callbacks|subscriptions|configuration|number_lookup)(/|$)`)
 
 // loadSpec loads the porting operations of a file and the components that they refer to. Other
 // parts of Bandwidth's file are malformed.
@@ -144,6 +153,9 @@ func loadSpec(file string) (*openapi3.T, error) {
 		}
 	}
 	keep(doc.Paths)
+	if all["schemas"][sinchEvent] != nil {
+		keep("#/components/schemas/" + sinchEvent)
+	}
 	if text, err = yaml.Marshal(doc); err != nil {
 		return nil, err
 	}
@@ -200,6 +212,9 @@ func (v *validator) check(r *http.Request, body []byte, response *httptest.Respo
 	spec := route.Operation.Responses.Status(response.Code)
 	if spec == nil {
 		return append(problems, fmt.Sprint("unknown status ", response.Code))
+	}
+	if response.Code >= 400 && len(spec.Value.Content) == 0 { // Telnyx lists only the status
+		return problems
 	}
 	if spec.Value.Content.Get(r.Header.Get("Accept")) == nil {
 		problems = append(problems, "no response of type "+r.Header.Get("Accept"))
