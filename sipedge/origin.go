@@ -6,6 +6,7 @@ import (
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/internal/origin"
 	"github.com/speakops/sipedge/sipedge/message"
+	"github.com/speakops/sipedge/sipedge/profile"
 	"github.com/speakops/sipedge/sipedge/records"
 )
 
@@ -13,7 +14,7 @@ import (
 type CallOrigin struct {
 	Call      records.CallID
 	SIPCallID string
-	To, From  routing.PublicNumber
+	To, From  routing.PublicNumber // From is 0 if the caller withholds it
 	Trunk     routing.TrunkID
 	Provider  string // the trunk's profile
 	// Network is the one it began in, "" when the call does not say.
@@ -40,6 +41,9 @@ func (inv *invite) tellOrigin(m *message.Message) {
 	c := CallOrigin{
 		Call: inv.id, SIPCallID: string(m.CallID), To: inv.asked.To, From: inv.asked.From, Trunk: t.id, Provider: t.Profile.Name,
 		Network: o.Network, Signed: o.Signed, Forwarded: o.Forwarded || inv.decision.Looped, At: inv.at.Mid(),
+	}
+	if secret := profile.SecretOf(m, false); secret.Withheld() {
+		c.From = 0 // evidence is sent to other carriers
 	}
 	if t.RoutingNumber {
 		d, _ := t.Profile.Called(m, t.Plan)

@@ -24,6 +24,19 @@ func TestNotesAreKeptWithTheirNames(t *testing.T) {
 	do("viv", exitFailed, "notes c-8")
 }
 
+func TestLineBreakInNoteCannotImitateOutput(t *testing.T) {
+	const forged = "2026-03-03 16:00:00Z  c-7  bo approved it"
+	f := newFleet()
+	f.note("note", "anna", "detail", `{"text":"fine\n`+forged+`"}`)
+	out, _ := at(t, f)("viv", exitOK, "notes c-7")
+	if !strings.Contains(out, `fine\n`+forged) {
+		t.Errorf("in a table:\n%s", out)
+	}
+	if got := new(paper).in(plain, "fine\n"+forged); got != "fine\n  | "+forged {
+		t.Errorf("outside a table:\n%s", got)
+	}
+}
+
 func TestTheHistoryOfANumber(t *testing.T) {
 	f := newFleet()
 	do := at(t, f)

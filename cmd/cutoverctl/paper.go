@@ -90,7 +90,7 @@ func (p *paper) table(head []string, rows [][]any) {
 			if !ok {
 				c.text = fmt.Sprint(v)
 			}
-			line[i] = p.in(c.shade, orElse(c.text, "-"))
+			line[i] = p.in(c.shade, orElse(strings.ReplaceAll(c.text, "\n", `\n`), "-"))
 		}
 		all = append(all, line)
 	}
@@ -130,14 +130,15 @@ func (p *paper) pairs(of ...any) {
 	}
 }
 
-// printable shows what a terminal would obey instead of showing.
+// printable shows what a terminal would obey instead of showing. Continuation lines get a margin,
+// so that a note or a carrier's comment cannot imitate a line of output.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsPrint(r) || r == '\n' {
 			return r
 		}
 		return '?'
-	}, s)
+	}, strings.ReplaceAll(s, "\n", "\n  | "))
 }
 
 func orElse(s, otherwise string) string {

@@ -13,7 +13,7 @@ import (
 type LogOptions struct {
 	Format      string       // json (default) or text
 	Level       slog.Leveler // nil is info; a *slog.LevelVar can be moved while the edge runs
-	MaskNumbers bool         // values of public_number, caller and dialled are masked
+	MaskNumbers bool         // values of public_number, caller and dialled are masked, and E.164 numbers in any other text
 	Edge        string       // id of this edge, on every line; "" leaves it out
 }
 
@@ -86,6 +86,8 @@ func cleanAndMask(groups []string, a slog.Attr) slog.Attr {
 	a = clean(groups, a)
 	if maskedKeys[a.Key] && a.Value.Kind() != slog.KindGroup {
 		a.Value = slog.StringValue(maskText(a.Value.String()))
+	} else if a.Value.Kind() == slog.KindString {
+		a.Value = slog.StringValue(maskEmbedded(a.Value.String()))
 	}
 	return a
 }

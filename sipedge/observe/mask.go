@@ -1,6 +1,7 @@
 package observe
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/speakops/sipedge/routing/e164"
@@ -55,6 +56,16 @@ func bits(places ...int) (set uint16) {
 		set |= 1 << p
 	}
 	return set
+}
+
+var embeddedNumber = regexp.MustCompile(`\+[0-9]{7,}`)
+
+// maskEmbedded masks the E.164 numbers in free text, such as an error or an alert.
+func maskEmbedded(s string) string {
+	if !strings.Contains(s, "+") {
+		return s
+	}
+	return embeddedNumber.ReplaceAllStringFunc(s, maskText)
 }
 
 // maskText masks text that may hold a number: as a number when it is one, else

@@ -103,6 +103,8 @@ func (q *quick) append(b []byte, a slog.Attr) ([]byte, bool) {
 func (q *quick) quoted(b []byte, key, text string) ([]byte, bool) {
 	if q.mask && maskedKeys[key] {
 		text = maskText(text)
+	} else if q.mask {
+		text = maskEmbedded(text)
 	}
 	return append(append(append(b, '"'), text...), '"'), plain(text)
 }
