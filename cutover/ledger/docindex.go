@@ -19,6 +19,11 @@ const docPage = 100
 // document with revision 0 instead of failing.
 func (d *Documents) Scan(ctx context.Context) ([]Document, error) { return d.scan(ctx, "list") }
 
+// Revisions is like Scan, but leaves out the bytes.
+func (d *Documents) Revisions(ctx context.Context) ([]Document, error) {
+	return d.scan(ctx, "revisions")
+}
+
 // Open reads the documents that have been written since they were last retired. Writes by
 // earlier releases count only after Reindex.
 func (d *Documents) Open(ctx context.Context) ([]Document, error) { return d.scan(ctx, "open") }
@@ -123,7 +128,8 @@ type DocumentChanges struct {
 	Now     time.Time    // store time
 }
 
-// DocumentChanges returns the changes after a position. The zero position yields a Reset.
+// DocumentChanges returns the changes after a position. The zero position yields a Reset. After an
+// error, IDs and Next cover the part that was read.
 func (l *Ledger) DocumentChanges(ctx context.Context, after FeedPosition) (DocumentChanges, error) {
 	c := DocumentChanges{IDs: map[string][]string{}, Next: after}
 	for {
@@ -133,7 +139,7 @@ func (l *Ledger) DocumentChanges(ctx context.Context, after FeedPosition) (Docum
 		}
 		a, _, err := l.run(ctx, request{step: docStep, args: []any{"changes", from, 1000}})
 		if err != nil {
-			return DocumentChanges{}, err
+			return c, err
 		}
 		end := FeedPosition{a.generation(), a.number("last")}
 		c.Indexed, c.Now = a.at("indexed"), a.at("now")

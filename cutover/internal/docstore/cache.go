@@ -1,15 +1,22 @@
 package docstore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
-	"sort"
 	"sync"
+	"time"
+
+	"golang.org/x/sync/semaphore"
 
 	"github.com/speakops/sipedge/cutover/ledger"
 )
+
+// lookupChunk is how many documents a reader loads before it lets other readers in, so that listing
+// a long history does not hold up the workers.
+const lookupChunk = 500
 
 // cache holds the documents of one kind that have been asked for. The feed marks entries as stale,
 // and the next reader fetches only those.
@@ -19,14 +26,14 @@ type cache[T any] struct {
 	stale   map[string]bool // IDs to fetch again
 	reset   bool            // everything is stale
 
-	refreshing mutex // guards the fields below
+	refreshing *semaphore.Weighted // guards the fields below
 
-	docs       map[string]Doc[T] // includes absent documents that Lookup was asked for
-	open       map[string]Doc[T] // the unfinished subset of docs
-	sorted     []Doc[T]          // open, by ID; nil if out of date
-	hasOpen    bool              // open is complete
-	hasAll     bool              // docs is complete
-	unreadable map[string]string // the error that was reported, by ID
+	docs       map[string]*Doc[T] // includes absent and unreadable ones that were looked up
+	open       map[string]bool    // the unfinished subset of docs
+	hasOpen    bool               // open is complete
+	sorted     []Doc[T]           // open, by ID; nil if out of date
+	revisions  map[string]uint64  // of all documents; nil until they are listed
+	unreadable map[string]string  // the error that was reported, by ID
 }
 
 func (c *cache[T]) invalidate(ids []string, all bool) {
@@ -50,36 +57,77 @@ func (c *cache[T]) takeStale() (ids []string, all bool) {
 }
 
 // Open implements Reader.
-func (c *Collection[T]) Open(ctx context.Context) ([]Doc[T], error) {
-	return c.read(ctx, func(m *cache[T]) ([]Doc[T], error) {
+func (c *Collection[T]) Open(ctx context.Context) (open []Doc[T], err error) {
+	if err := c.store.catchUp(ctx, c.docs); err != nil {
+		return nil, err
+	}
+	err = c.withCache(ctx, func(m *cache[T]) error {
 		if !m.hasOpen {
 			raw, err := c.docs.Open(ctx)
 			if err != nil {
-				return nil, err
+				return err
 			}
-			c.retire(ctx, c.load(ctx, raw))
+			c.loadChanged(ctx, raw)
 			m.hasOpen = true
 		}
 		if m.sorted == nil {
-			m.sorted = sortedByID(m.open)
+			m.sorted = make([]Doc[T], len(m.open))
+			for i, id := range slices.Sorted(maps.Keys(m.open)) {
+				m.sorted[i] = *m.docs[id]
+			}
 		}
-		return m.sorted, nil
+		open = m.sorted
+		return nil
 	})
+	return open, err
 }
 
 // All implements Reader.
 func (c *Collection[T]) All(ctx context.Context) ([]Doc[T], error) {
-	return c.read(ctx, func(m *cache[T]) ([]Doc[T], error) {
-		if !m.hasAll {
-			raw, err := c.docs.Scan(ctx)
+	if err := c.store.catchUp(ctx, c.docs); err != nil {
+		return nil, err
+	}
+	return c.list(ctx, 0, nil)
+}
+
+// Since implements Reader.
+func (c *Collection[T]) Since(ctx context.Context, t time.Time) ([]Doc[T], error) {
+	if t.UnixMicro() <= 0 {
+		return c.All(ctx)
+	}
+	open, err := c.Open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return c.list(ctx, uint64(t.UnixMicro()), IDs(open))
+}
+
+// list returns the documents with the given IDs or with a revision of at least first, sorted by ID.
+func (c *Collection[T]) list(ctx context.Context, first uint64, ids []string) ([]Doc[T], error) {
+	err := c.withCache(ctx, func(m *cache[T]) error {
+		if m.revisions == nil {
+			raw, err := c.docs.Revisions(ctx)
 			if err != nil {
-				return nil, err
+				return err
 			}
-			c.load(ctx, raw)
-			m.hasAll = true
+			m.revisions = make(map[string]uint64, len(raw))
+			for _, d := range raw {
+				m.revisions[d.ID] = d.Revision
+			}
 		}
-		return sortedByID(m.docs), nil
+		for id, revision := range m.revisions {
+			if revision >= first {
+				ids = append(ids, id)
+			}
+		}
+		return nil
 	})
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(ids)
+	docs, err := c.lookup(ctx, slices.Compact(ids))
+	return slices.DeleteFunc(docs, func(d Doc[T]) bool { return !d.Exists() }), err
 }
 
 // Lookup implements Reader.
@@ -87,55 +135,73 @@ func (c *Collection[T]) Lookup(ctx context.Context, ids []string) ([]Doc[T], err
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	return c.read(ctx, func(m *cache[T]) ([]Doc[T], error) {
-		missing := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { _, ok := m.docs[id]; return ok || m.hasAll })
-		raw, err := c.docs.Fetch(ctx, missing)
-		if err != nil {
-			return nil, err
-		}
-		c.load(ctx, raw)
-		found := make([]Doc[T], len(ids))
-		for i, id := range ids {
-			if _, ok := m.docs[id]; !ok {
-				m.docs[id] = Absent[T](id)
-			}
-			found[i] = m.docs[id]
-		}
-		return found, nil
-	})
-}
-
-// read brings the cache up to date and calls query with exclusive access to it.
-func (c *Collection[T]) read(ctx context.Context, query func(*cache[T]) ([]Doc[T], error)) ([]Doc[T], error) {
 	if err := c.store.catchUp(ctx, c.docs); err != nil {
 		return nil, err
 	}
-	m := &c.cache
-	if err := m.refreshing.lock(ctx); err != nil {
-		return nil, err
+	return c.lookup(ctx, ids)
+}
+
+func (c *Collection[T]) lookup(ctx context.Context, ids []string) ([]Doc[T], error) {
+	found := make([]Doc[T], 0, len(ids))
+	for chunk := range slices.Chunk(ids, lookupChunk) {
+		err := c.withCache(ctx, func(m *cache[T]) error {
+			raw, err := c.docs.Fetch(ctx, slices.DeleteFunc(slices.Clone(chunk), func(id string) bool { return m.docs[id] != nil }))
+			if err != nil {
+				return err
+			}
+			c.load(ctx, raw)
+			for _, id := range chunk {
+				if m.docs[id] == nil {
+					m.docs[id] = new(Absent[T](id))
+				}
+				found = append(found, *m.docs[id])
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
 	}
-	defer m.refreshing.unlock()
+	return found, nil
+}
+
+// withCache refreshes the stale entries and calls use with exclusive access to the cache.
+func (c *Collection[T]) withCache(ctx context.Context, use func(*cache[T]) error) error {
+	m := &c.cache
+	if err := m.refreshing.Acquire(ctx, 1); err != nil {
+		return err
+	}
+	defer m.refreshing.Release(1)
 	stale, all := m.takeStale()
 	if all {
-		m.docs, m.open, m.unreadable = map[string]Doc[T]{}, map[string]Doc[T]{}, map[string]string{}
-		m.sorted, m.hasOpen, m.hasAll, stale = nil, false, false, nil
+		m.docs, m.open, m.unreadable = map[string]*Doc[T]{}, map[string]bool{}, map[string]string{}
+		m.sorted, m.revisions, m.hasOpen, stale = nil, nil, false, nil
 	}
 	stale = slices.AppendSeq(stale, maps.Keys(m.unreadable)) // a repair by hand bypasses the feed
 	raw, err := c.docs.Fetch(ctx, stale)
 	if err != nil {
 		m.invalidate(stale, false)
-		return nil, err
+		return err
 	}
 	for _, id := range stale {
 		delete(m.docs, id)
 		delete(m.open, id)
+		delete(m.revisions, id)
 		m.sorted = nil
 	}
-	maps.DeleteFunc(m.unreadable, func(id, _ string) bool {
-		return !slices.ContainsFunc(raw, func(d ledger.Document) bool { return d.ID == id })
-	})
-	c.retire(ctx, c.load(ctx, raw))
-	return query(m)
+	c.loadChanged(ctx, raw)
+	maps.DeleteFunc(m.unreadable, func(id, _ string) bool { return m.docs[id] == nil }) // deleted
+	return use(m)
+}
+
+// loadChanged loads documents that are open in the index. It retires the finished ones, and leaves
+// them out of the cache until they are asked for.
+func (c *Collection[T]) loadChanged(ctx context.Context, raw []ledger.Document) {
+	finished := c.load(ctx, raw)
+	for _, d := range finished {
+		delete(c.cache.docs, d.ID)
+	}
+	_ = c.docs.Retire(ctx, finished) // if this fails, the next start retires them
 }
 
 // load decodes documents into the cache and returns those that are finished.
@@ -143,7 +209,10 @@ func (c *Collection[T]) load(ctx context.Context, raw []ledger.Document) (finish
 	m := &c.cache
 	for i := range raw {
 		doc, err := c.decode(&raw[i])
-		m.docs[doc.ID], m.sorted = doc, nil
+		m.docs[doc.ID], m.sorted = &doc, nil
+		if m.revisions != nil {
+			m.revisions[doc.ID] = raw[i].Revision
+		}
 		delete(m.open, doc.ID)
 		if err != nil {
 			c.reportUnreadable(ctx, &raw[i], err)
@@ -153,14 +222,10 @@ func (c *Collection[T]) load(ctx context.Context, raw []ledger.Document) (finish
 		if c.finished != nil && c.finished(&doc.Value) {
 			finished = append(finished, raw[i])
 		} else {
-			m.open[doc.ID] = doc
+			m.open[doc.ID] = true
 		}
 	}
 	return finished
-}
-
-func (c *Collection[T]) retire(ctx context.Context, finished []ledger.Document) {
-	_ = c.docs.Retire(ctx, finished) // if this fails, the next start retires them
 }
 
 func (c *Collection[T]) reportUnreadable(ctx context.Context, raw *ledger.Document, err error) {
@@ -171,21 +236,6 @@ func (c *Collection[T]) reportUnreadable(ctx context.Context, raw *ledger.Docume
 	journal := Journal{c.store.cfg.Ledger, c.store.log}
 	key := fmt.Sprintf("unreadable/%s/%.60s/%d", c.kind, raw.ID, raw.Revision)
 	c.store.log.Failure("cannot raise alert", journal.AlertOnce(ctx, "cutover", key, Alert("document_unreadable", err.Error())))
-}
-
-func sortedByID[T any](docs map[string]Doc[T]) []Doc[T] {
-	ids := make([]string, 0, len(docs))
-	for id, doc := range docs {
-		if doc.Exists() {
-			ids = append(ids, id)
-		}
-	}
-	slices.Sort(ids)
-	sorted := make([]Doc[T], len(ids))
-	for i, id := range ids {
-		sorted[i] = docs[id]
-	}
-	return sorted
 }
 
 // IDs returns the IDs of docs.
@@ -199,7 +249,7 @@ func IDs[T any](docs []Doc[T]) []string {
 
 // Find returns the document with the given ID from the result of Open or All.
 func Find[T any](sorted []Doc[T], id string) Doc[T] {
-	if i := sort.Search(len(sorted), func(i int) bool { return sorted[i].ID >= id }); i < len(sorted) && sorted[i].ID == id {
+	if i, ok := slices.BinarySearchFunc(sorted, id, func(d Doc[T], id string) int { return cmp.Compare(d.ID, id) }); ok {
 		return sorted[i]
 	}
 	return Absent[T](id)

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/semaphore"
+
 	"github.com/speakops/sipedge/cutover/ledger"
 )
 
@@ -42,7 +44,9 @@ type Reader[T any] interface {
 	Get(ctx context.Context, id string) (Doc[T], error)
 	// Open returns the unfinished documents, sorted by ID. The caller must not modify the slice.
 	Open(ctx context.Context) ([]Doc[T], error)
-	// All returns every document, sorted by ID. Only the first call reads them all.
+	// Since returns the documents that are unfinished or were written at or after t, sorted by ID.
+	Since(ctx context.Context, t time.Time) ([]Doc[T], error)
+	// All returns every document, sorted by ID.
 	All(ctx context.Context) ([]Doc[T], error)
 	// Lookup returns the documents with the given IDs, in that order.
 	Lookup(ctx context.Context, ids []string) ([]Doc[T], error)
@@ -70,7 +74,7 @@ const (
 // used. finished reports that a document needs no more work; if it is nil, all documents are open.
 func Claim[T any](s *Store, kind string, finished func(*T) bool) *Collection[T] {
 	c := &Collection[T]{store: s, kind: kind, finished: finished, decoded: map[string]Doc[T]{}}
-	c.cache.refreshing = newMutex()
+	c.cache.refreshing = semaphore.NewWeighted(1)
 	c.docs = s.register(kind, c.cache.invalidate)
 	return c
 }
@@ -141,12 +145,8 @@ func (c *Collection[T]) Purge(ctx context.Context, id string) error {
 }
 
 func (c *Collection[T]) write(ctx context.Context, change ledger.Change) (uint64, error) {
-	revision, err := c.docs.Write(ctx, change)
-	select {
-	case c.store.wrote <- struct{}{}:
-	default:
-	}
-	return revision, err
+	defer c.store.wrote.raise()
+	return c.docs.Write(ctx, change)
 }
 
 // IsConflict reports whether a write failed because another write came first.

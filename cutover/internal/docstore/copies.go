@@ -113,6 +113,8 @@ func (c *copier) run(ctx context.Context, pass *Pass) error {
 			pass.At(c.store.Now())
 			return err // the copy stays as it is until Redis has the documents again
 		}
+	}
+	if last == (checkpoint{}) {
 		if err := c.store.reindex(ctx); err != nil {
 			return err
 		}

@@ -20,10 +20,11 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/ledger"
@@ -56,17 +57,16 @@ const (
 
 // Store is one edge's access to the documents. It is safe for concurrent use.
 type Store struct {
-	cfg    Config
-	log    *Log
-	leases *Collection[lease]
-	topics topics
-	wrote  chan struct{} // signals a write by this edge
+	cfg      Config
+	log      *Log
+	leases   *Collection[lease]
+	kinds    map[string]*kind
+	topics   topics
+	wrote    signal      // raised by this edge's writes
+	indexDue atomic.Bool // the index has to be compared with the documents
 
-	syncing mutex // serializes reads of the feed and guards the fields below
-
-	kinds     map[string]*kind
+	syncing   *semaphore.Weighted // serializes reads of the feed and guards the fields below
 	position  ledger.FeedPosition
-	indexed   time.Time // start of the last complete reindex in this generation
 	unindexed time.Time // until when an earlier release may have written
 	fleetRead time.Time // by the local clock
 }
@@ -79,7 +79,8 @@ type kind struct {
 
 // New returns a Store. It does not contact Redis.
 func New(cfg Config) *Store {
-	s := &Store{cfg: cfg, log: NewLog(cfg.Log), wrote: make(chan struct{}, 1), syncing: newMutex(), kinds: map[string]*kind{}}
+	s := &Store{cfg: cfg, log: NewLog(cfg.Log), wrote: newSignal(), syncing: semaphore.NewWeighted(1), kinds: map[string]*kind{}}
+	s.topics.subscribers = map[string][]signal{}
 	s.leases = Claim[lease](s, "leases", nil)
 	return s
 }
@@ -101,8 +102,7 @@ func (s *Store) Now() time.Time { return s.cfg.Now() }
 func (s *Store) Run(ctx context.Context, workers ...Worker) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return s.follow(ctx) })
-	g.Go(func() error { return s.maintainIndex(ctx) })
-	for _, w := range workers {
+	for _, w := range append(workers, s.indexer()) {
 		g.Go(func() error { return s.work(ctx, w) })
 	}
 	return g.Wait()
@@ -153,20 +153,22 @@ func idOf(r *cutover.Revision) cutover.RevisionID {
 // sync reads the feed to its end, invalidates the caches and wakes workers. It reports whether the
 // index is complete.
 func (s *Store) sync(ctx context.Context) (complete bool, err error) {
-	if err := s.syncing.lock(ctx); err != nil {
+	if err := s.syncing.Acquire(ctx, 1); err != nil {
 		return false, err
 	}
-	defer s.syncing.unlock()
+	defer s.syncing.Release(1)
+	// The part that was read counts even after an error, or a backlog that takes longer than
+	// syncTimeout would be read over and over.
 	changes, err := s.cfg.Ledger.DocumentChanges(ctx, s.position)
-	if err != nil {
-		return false, err
-	}
-	s.position, s.indexed = changes.Next, changes.Indexed
+	s.position = changes.Next
 	for name, k := range s.kinds {
 		if ids := changes.IDs[name]; len(ids) > 0 || changes.Reset {
 			k.invalidate(ids, changes.Reset)
 			s.topics.publish(name)
 		}
+	}
+	if err != nil {
+		return false, err
 	}
 	if time.Since(s.fleetRead) >= fleetInterval/2 {
 		beats, err := s.cfg.Edge.Fleet(ctx)
@@ -180,10 +182,8 @@ func (s *Store) sync(ctx context.Context) (complete bool, err error) {
 			}
 		}
 	}
-	complete = s.indexed.After(s.unindexed)
-	if !complete || changes.Now.Sub(s.indexed) > auditInterval {
-		s.topics.publish(indexTopic)
-	}
+	complete = changes.Indexed.After(s.unindexed)
+	s.indexDue.Store(!complete || changes.Now.Sub(changes.Indexed) > auditInterval)
 	return complete, nil
 }
 
@@ -200,22 +200,18 @@ func (s *Store) catchUp(ctx context.Context, docs *ledger.Documents) error {
 	return err
 }
 
-// maintainIndex reindexes whenever sync finds that necessary. It waits at least as long as the
-// last run took, so that a large history cannot saturate Redis during a rolling upgrade.
-func (s *Store) maintainIndex(ctx context.Context) error {
-	for seen := uint64(0); ctx.Err() == nil; {
-		if s.topics.wait(ctx, seen, auditInterval, indexTopic); s.topics.version(indexTopic) == seen {
-			continue
-		}
+// indexer returns the worker that reindexes while sync finds that necessary. It pauses at least as
+// long as it ran, so that a large history cannot saturate Redis during a rolling upgrade.
+func (s *Store) indexer() Worker {
+	return Worker{Name: "index documents", Lease: "index", Enabled: s.indexDue.Load, Run: func(ctx context.Context, pass *Pass) error {
 		began := time.Now()
-		s.log.Failure("cannot reindex documents", s.reindex(ctx))
-		seen = s.topics.version(indexTopic)
-		if _, err := s.sync(ctx); err == nil && s.topics.version(indexTopic) == seen {
-			continue // the index is complete
+		err := s.reindex(ctx)
+		if err == nil {
+			_, err = s.sync(ctx)
 		}
-		Sleep(ctx, max(s.cfg.Retry/2, time.Since(began)))
-	}
-	return nil
+		pass.At(s.Now().Add(max(s.cfg.Retry/2, time.Since(began))))
+		return err
+	}}
 }
 
 func (s *Store) reindex(ctx context.Context) error {
@@ -229,91 +225,4 @@ func (s *Store) reindex(ctx context.Context) error {
 		}
 	}
 	return s.cfg.Ledger.MarkIndexed(ctx, start.Next.Generation, start.Now)
-}
-
-// Topics that a Worker can subscribe to in addition to kinds of documents.
-const (
-	ChainTopic   = ":chain"   // the generation, the committed or the pending revision changed
-	JournalTopic = ":journal" // the journal grew
-	indexTopic   = ":index"
-)
-
-// topics counts events by topic and wakes the goroutines that wait for them.
-type topics struct {
-	mu       sync.Mutex
-	versions map[string]uint64
-	changed  chan struct{} // closed by the next publish
-}
-
-func (t *topics) publish(topic string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.versions == nil {
-		t.versions = map[string]uint64{}
-	}
-	t.versions[topic]++
-	if t.changed != nil {
-		close(t.changed)
-		t.changed = nil
-	}
-}
-
-// version returns a number that grows with every event on any of the topics.
-func (t *topics) version(names ...string) (sum uint64) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for _, name := range names {
-		sum += t.versions[name]
-	}
-	return sum
-}
-
-// wait returns when the version of the topics is no longer seen, after timeout, or when ctx is done.
-func (t *topics) wait(ctx context.Context, seen uint64, timeout time.Duration, names ...string) {
-	timer := time.NewTimer(timeout)
-	defer timer.Stop()
-	for {
-		t.mu.Lock()
-		if t.changed == nil {
-			t.changed = make(chan struct{})
-		}
-		changed := t.changed
-		t.mu.Unlock()
-		if t.version(names...) != seen {
-			return
-		}
-		select {
-		case <-changed:
-		case <-timer.C:
-			return
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// mutex is a lock that is held across Redis calls, so waiting for it honors a context.
-type mutex chan struct{}
-
-func newMutex() mutex { return make(mutex, 1) }
-
-func (m mutex) lock(ctx context.Context) error {
-	select {
-	case m <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-func (m mutex) unlock() { <-m }
-
-// Sleep waits for d and reports whether ctx is still active.
-func Sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -57,7 +56,7 @@ func (p *Pass) Due(t, now time.Time) bool {
 // Held renews the lease if necessary and reports whether this edge still holds it. A long pass
 // calls it between steps.
 func (p *Pass) Held(ctx context.Context) bool {
-	return ctx.Err() == nil && (p.lease == nil || p.lease.acquire(ctx))
+	return ctx.Err() == nil && p.lease.acquire(ctx)
 }
 
 // Go runs f in the background, beyond the end of the pass. The worker makes another pass when f
@@ -71,64 +70,64 @@ const minGap = 5 * time.Millisecond
 func (s *Store) work(ctx context.Context, w Worker) error {
 	var holder *leaseHolder
 	if w.Lease != "" {
-		holder = &leaseHolder{store: s, name: w.Lease}
+		holder = &leaseHolder{store: s, name: w.Lease, released: s.topics.subscribe(s.leases.kind)}
 		defer holder.release()
 	}
 	var background sync.WaitGroup
 	defer background.Wait()
-	own := ":worker " + w.Name
-	w.On = append(slices.Clip(w.On), own)
+	wake := s.topics.subscribe(w.On...)
 	spawn := func(f func()) {
 		background.Go(func() {
-			defer s.topics.publish(own)
+			defer wake.raise()
 			f()
 		})
 	}
-	var (
-		seen     uint64
-		upToDate bool      // the last pass covered everything up to version seen
-		due      time.Time // store time
-		deadline time.Time // due by the monotonic clock, in case store time is set back
-	)
-	for ctx.Err() == nil {
-		version, wait := s.topics.version(w.On...), s.cfg.Retry
-		if w.Enabled != nil && !w.Enabled() {
-			holder.release()
-			upToDate = false
-			Sleep(ctx, wait)
-			continue
-		}
-		if holder != nil && !holder.acquire(ctx) {
-			upToDate = false
-			Sleep(ctx, min(wait, feedInterval))
-			continue
-		}
+	var due, deadline time.Time // of the next pass: in store time, and by the monotonic clock in case that is set back
+	for wake.raise(); ctx.Err() == nil; {
+		wait := s.cfg.Retry
 		if !due.IsZero() {
 			wait = min(wait, due.Sub(s.Now()), time.Until(deadline))
 		}
-		if upToDate && version == seen && wait > 0 {
-			s.topics.wait(ctx, seen, wait, w.On...)
-			continue
+		switch {
+		case w.Enabled != nil && !w.Enabled():
+			holder.release()
+			wake.raise()
+			Sleep(ctx, s.cfg.Retry)
+		case !holder.acquire(ctx):
+			wake.raise()
+			Sleep(ctx, min(s.cfg.Retry, feedInterval))
+		case wake.take() || wait <= 0:
+			due = s.runPass(ctx, &w, &Pass{lease: holder, spawn: spawn})
+			deadline = time.Now().Add(due.Sub(s.Now()))
+			Sleep(ctx, max(w.Gap, minGap))
+		default:
+			select {
+			case <-wake:
+				wake.raise() // the pass follows once the lease is confirmed
+			case <-time.After(wait):
+			case <-ctx.Done():
+			}
 		}
-		pass := &Pass{lease: holder, spawn: spawn}
-		err := w.Run(ctx, pass)
-		if ctx.Err() == nil && !notReady(err) {
-			s.log.Failure("background job failed", err, "job", w.Name)
-		}
-		if err != nil {
-			pass.At(s.Now().Add(s.cfg.Retry))
-		}
-		pass.mu.Lock()
-		seen, upToDate, due = version, true, pass.due
-		pass.mu.Unlock()
-		now := s.Now()
-		if !due.IsZero() && due.Before(now) { // back off while a time stays overdue
-			due = now.Add(min(now.Sub(due), s.cfg.Retry))
-		}
-		deadline = time.Now().Add(due.Sub(now))
-		Sleep(ctx, max(w.Gap, minGap))
 	}
 	return nil
+}
+
+// runPass runs w once and returns when its next pass is due, or the zero time.
+func (s *Store) runPass(ctx context.Context, w *Worker, pass *Pass) time.Time {
+	err := w.Run(ctx, pass)
+	if ctx.Err() == nil && !notReady(err) {
+		s.log.Failure("background job failed", err, "job", w.Name)
+	}
+	now := s.Now()
+	if err != nil {
+		pass.At(now.Add(s.cfg.Retry))
+	}
+	pass.mu.Lock()
+	defer pass.mu.Unlock()
+	if !pass.due.IsZero() && pass.due.Before(now) { // back off while a time stays overdue
+		return now.Add(min(now.Sub(pass.due), s.cfg.Retry))
+	}
+	return pass.due
 }
 
 // lease is the stored form of a lease.
@@ -140,29 +139,32 @@ type lease struct {
 const leaseTTL = 10 * time.Second
 
 // leaseHolder acquires and renews one lease. It contacts Redis only when a third of its own term
-// has passed, when another edge's term ends, or when a lease is released.
+// has passed, when another edge's term ends, or when a lease is released. A nil leaseHolder
+// always succeeds.
 type leaseHolder struct {
-	store *Store
-	name  string
+	store    *Store
+	name     string
+	released signal
 
 	mu      sync.Mutex
 	held    bool
 	recheck time.Time // by the local clock
-	version uint64    // of the leases topic at the last check
 }
 
 func (h *leaseHolder) acquire(ctx context.Context) bool {
+	if h == nil {
+		return true
+	}
 	s := h.store
 	if v := s.cfg.Edge.View(); v.Err != nil || !v.Recovered || v.Committed == nil {
 		return false
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	version := s.topics.version(s.leases.kind)
-	if time.Now().Before(h.recheck) && (h.held || version == h.version) {
+	if released := h.released.take(); time.Now().Before(h.recheck) && (h.held || !released) {
 		return h.held
 	}
-	h.held, h.version, h.recheck = false, version, time.Now().Add(s.cfg.Retry)
+	h.held, h.recheck = false, time.Now().Add(s.cfg.Retry)
 	raw, exists, err := s.leases.docs.Read(ctx, h.name)
 	if err != nil {
 		return false

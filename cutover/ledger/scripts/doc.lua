@@ -11,7 +11,7 @@
 --             8 its fingerprint  9.. a journal entry: kind, then names and values
 --   get       4 id
 --   fetch     4.. ids
---   list, open, reindex, prune
+--   list, revisions, open, reindex, prune
 --             4 scan cursor  5 page size
 --   retire    4.. pairs of id and revision
 --   changes   4 last sequence number seen  5 page size
@@ -96,8 +96,11 @@ elseif verb == 'fetch' then
   local ids = {}
   for i = 4, #ARGV do ids[#ids + 1] = ARGV[i] end
   return with_page(answer('ok'), fetch(ids))
-elseif verb == 'list' then
+elseif verb == 'list' or verb == 'revisions' then
   local scan = call('HSCAN', extra, id, 'COUNT', expect)
+  if verb == 'revisions' then
+    for i = 2, #scan[2], 2 do scan[2][i] = revision_of(scan[2][i]) .. '\n' end
+  end
   return with_page(answer('ok', 'cursor', scan[1]), scan[2])
 elseif verb == 'open' then
   local scan = call('SSCAN', open, id, 'COUNT', expect)
