@@ -22,10 +22,11 @@ import (
 )
 
 const (
-	prefix   = "speakops"
-	chainKey = prefix + ":chain:{chain}:"
-	token    = "sipedge_token_of_the_porting_benchmark"
-	timeout  = 10 * time.Minute // for any one condition
+	prefix        = "speakops"
+	chainKey      = prefix + ":chain:{chain}:"
+	token         = "sipedge_token_of_the_porting_benchmark"
+	timeout       = 10 * time.Minute      // for any one condition
+	retryInterval = 20 * time.Millisecond // also the resolution of latencies
 )
 
 const edgeConfig = `edge: { id: edge-%[1]d, data_dir: "%[2]s", token_keys: [ "key of 32 bytes for a benchmark." ], drain_timeout: 1s }
@@ -178,7 +179,7 @@ func retry(ctx context.Context, what string, try func() error) error {
 		if err == nil {
 			return nil
 		}
-		if sleep(ctx, 100*time.Millisecond) != nil {
+		if sleep(ctx, retryInterval) != nil {
 			return fmt.Errorf("%s: %w", what, err)
 		}
 	}

@@ -2,7 +2,8 @@
 // with finished orders.
 //
 // It runs three edges and a redis-server on the loopback, and prints ratios of CPU time and
-// counts within one run. It exits with status 1 if a ratio misses its target.
+// counts within one run. With --baseline, it also compares latencies with an earlier release. It
+// exits with status 1 if a ratio misses its target.
 package main
 
 import (
@@ -29,6 +30,7 @@ const (
 	maxLiveRatio     = 3
 	maxFinishedRatio = 1.5
 	maxIdleCommands  = 500
+	maxLatencyRatio  = 1.1 // no worse, within the noise of a median
 )
 
 // fewLive is the number of live cutovers that the large schedule is compared with.
@@ -40,6 +42,7 @@ type options struct {
 	Samples  int           `default:"10" help:"Plans and armings in each scenario."`
 	Idle     time.Duration `default:"10s" help:"Duration of each idle measurement."`
 	Edge     string        `env:"SIPEDGE_BIN" type:"path" help:"The sipedge binary; by default it is built."`
+	Baseline string        `type:"existingfile" help:"The sipedge binary of an earlier release with which to compare the time from a change to its effect."`
 	Dir      string        `type:"path" help:"An empty directory in which to keep data and logs."`
 }
 
@@ -88,6 +91,11 @@ func (o *options) run(ctx context.Context, w io.Writer) (err error) {
 			return err
 		}
 		r.compare("finished orders", 0, o.Finished, &empty, &full, maxFinishedRatio, true)
+	}
+	if o.Baseline != "" {
+		if err := o.compareLatency(ctx, r); err != nil {
+			return err
+		}
 	}
 	if r.missed > 0 {
 		return fmt.Errorf("%d targets were missed", r.missed)
@@ -206,7 +214,7 @@ func (r *report) compare(what string, m, n int, small, large *costs, maxRatio fl
 	row("arming: kB of journals", small.arm[kBJournal], large.arm[kBJournal], true)
 	row("arming: kB to Redis", small.arm[kBToRedis], large.arm[kBToRedis], false)
 	row("arming: kB from Redis", small.arm[kBFromRedis], large.arm[kBFromRedis], false)
-	row("arming: median ms until armed", small.armWait.Seconds()*1e3, large.armWait.Seconds()*1e3, false)
+	row("arming: median ms until armed", small.armWait, large.armWait, false)
 	most := max(small.idle[commands], large.idle[commands])
 	fmt.Fprintf(r.w, "idle second: most Redis commands\t\t%.0f\t\t%s\t\n\n", most, r.verdict(most, maxIdleCommands))
 	_ = r.w.Flush()

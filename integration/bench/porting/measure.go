@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"time"
 
@@ -98,7 +97,7 @@ func (f *fleet) quiesce(ctx context.Context) error {
 		u, err := f.idle(ctx, 2*time.Second)
 		ratio := u[kBFromRedis] / previous[kBFromRedis]
 		if previous = u; err == nil && (u[kBJournal] != 0 || !(ratio > 0.8 && ratio < 1.25)) {
-			err = fmt.Errorf("Redis sends %.0f kB a second", u[kBFromRedis]) //nolint:staticcheck // a proper noun
+			err = fmt.Errorf("each second, the journals grow by %.1f kB and Redis sends %.0f kB", u[kBJournal], u[kBFromRedis])
 		}
 		return err
 	})
@@ -106,10 +105,10 @@ func (f *fleet) quiesce(ctx context.Context) error {
 
 // costs are the measurements of one scenario.
 type costs struct {
-	idle      usage         // per second
-	plan, arm usage         // per operation, above the idle cost
-	start     usage         // CPU time of one edge, until startWindow after it is ready
-	armWait   time.Duration // median, from the request until every edge has the revision
+	idle      usage   // per second
+	plan, arm usage   // per operation, above the idle cost
+	start     usage   // CPU time of one edge, until startWindow after it is ready
+	armWait   float64 // median milliseconds from the request until every edge has the revision
 }
 
 const (
@@ -151,8 +150,7 @@ func (f *fleet) costs(ctx context.Context, blocks []block, idleFor time.Duration
 	if err != nil {
 		return c, err
 	}
-	slices.Sort(waits)
-	c.armWait = waits[len(waits)/2]
+	c.armWait = medianMillis(waits)
 
 	f.edges[2].Stop()
 	if err := errors.Join(f.startEdges(ctx), sleep(ctx, startWindow)); err != nil {

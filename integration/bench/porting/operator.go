@@ -100,10 +100,16 @@ func (f *fleet) settle(ctx context.Context, b block) error {
 	if err := f.waitForPhase(ctx, b, "flipped"); err != nil {
 		return err
 	}
-	if _, err := f.api[0].TellOrder(ctx, b.order(), json.RawMessage(`{"event":"activation_seen"}`)); err != nil {
+	if err := f.activate(ctx, b); err != nil {
 		return err
 	}
 	return f.waitForPhase(ctx, b, "settled")
+}
+
+// activate reports that the numbers of a block are active at the gaining carrier.
+func (f *fleet) activate(ctx context.Context, b block) error {
+	_, err := f.api[0].TellOrder(ctx, b.order(), json.RawMessage(`{"event":"activation_seen"}`))
+	return err
 }
 
 func (f *fleet) waitForPhase(ctx context.Context, b block, phase string) error {

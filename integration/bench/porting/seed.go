@@ -3,10 +3,14 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -100,7 +104,7 @@ func (f *fleet) copyBlock(ctx context.Context, template block, blocks []block) e
 		for _, id := range []string{template.order(), template.cutover()} {
 			text, err := f.rdb.HGet(ctx, chainKey+"doc:"+kind, id).Result()
 			if err == nil {
-				documents = append(documents, document{chainKey + "doc:" + kind, id, text})
+				documents = append(documents, document{chainKey + "doc:" + kind, id, aged(kind, text)})
 			} else if err != redis.Nil { //nolint:errorlint // never wrapped
 				return err
 			}
@@ -147,7 +151,41 @@ func (f *fleet) copyBlock(ctx context.Context, template block, blocks []block) e
 	if _, err := f.ledger.Begin(ctx, s.Generation.Number+1, s.Generation, s.Life); err != nil {
 		return err
 	}
-	return f.startEdges(ctx)
+	if err := f.startEdges(ctx); err != nil {
+		return err
+	}
+	return f.waitForCatchUp(ctx, s.Generation.Number+1)
+}
+
+// aged returns a stored document as it is a year after its last write. By then the watch that
+// follows a flip is over; otherwise the edges would have to conclude every copy of it.
+func aged(kind, stored string) string {
+	_, text, _ := strings.Cut(stored, "\n")
+	if kind == "watches" {
+		text = `{"over":true,` + text[1:]
+	}
+	return fmt.Sprintf("%d\n%s", time.Now().AddDate(-1, 0, 0).UnixMicro(), text)
+}
+
+// waitForCatchUp waits until the documents of a generation are indexed and on every edge's disk.
+func (f *fleet) waitForCatchUp(ctx context.Context, generation uint64) error {
+	return retry(ctx, "wait for the edges to index and copy the documents", func() error {
+		if indexed, _ := f.rdb.HGet(ctx, chainKey+"state", "doc_indexed_generation").Uint64(); indexed != generation {
+			return errors.New("the index is incomplete")
+		}
+		for i := range f.edges {
+			file, err := os.Open(filepath.Join(f.dataDir(i), "cutover", "documents.json"))
+			if err != nil {
+				return err
+			}
+			var copied uint64
+			_, err = fmt.Fscanf(file, `{"generation":%d`, &copied)
+			if err = errors.Join(err, file.Close()); err != nil || copied != generation {
+				return cmp.Or(err, fmt.Errorf("the copy of edge %d is from generation %d", i+1, copied))
+			}
+		}
+		return nil
+	})
 }
 
 func renamer(from, to block) *strings.Replacer {
