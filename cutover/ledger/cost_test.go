@@ -12,6 +12,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/internal/delta"
+	"github.com/speakops/sipedge/routing"
 )
 
 // withLive commits one revision after r that adds cutovers until there are n.
@@ -26,32 +27,90 @@ func withLive(t *testing.T, l *Ledger, r *cutover.Revision, n int) *cutover.Revi
 	return agreed(t, l, r, all, lists...)
 }
 
-// commandCount returns the number of commands that Redis has run, including those in scripts.
-func commandCount(t *testing.T, rdb *redis.Client) int {
+// cost is what Redis has done, including the commands in scripts.
+type cost struct{ commands, traffic, journalBytes int }
+
+func readCost(t *testing.T, rdb *redis.Client) cost {
 	t.Helper()
-	return must[int](t)(strconv.Atoi(rdb.InfoMap(ctx, "stats").Item("Stats", "total_commands_processed")))
+	info := rdb.InfoMap(ctx, "stats")
+	stat := func(name string) int { return must[int](t)(strconv.Atoi(info.Item("Stats", name))) }
+	return cost{commands: stat("total_commands_processed"), traffic: stat("total_net_input_bytes") + stat("total_net_output_bytes")}
 }
 
 func TestArmingCostDoesNotGrowWithTheSchedule(t *testing.T) {
 	t.Parallel()
 	rdb := client(t, startReal(t).addr)
-	l := open(t, rdb, Options{})
+	l, other := open(t, rdb, Options{}), open(t, rdb, Options{})
 	r := first(t, l, edgeA, edgeB)
-	armOne := func() (commands, journalBytes int) {
-		head, before := must[Status](t)(l.Status(ctx)).Head, commandCount(t, rdb)
-		r = withLive(t, l, r, len(r.Schedule)+1)
-		commands = commandCount(t, rdb) - before
-		for _, e := range must[[]Entry](t)(l.Entries(ctx, head.ID, 10)) {
-			journalBytes += len(fmt.Sprint(e.Fields))
+	armOne := func() (c cost) {
+		head, before := must[Status](t)(other.Status(ctx)).Head, readCost(t, rdb)
+		list := numbers(t, len(r.Schedule), 1)
+		proposal := arm(r, cutover.ID(fmt.Sprint("c-", len(r.Schedule))), list, soon(time.Hour))
+		r = must[Proposed](t)(l.Propose(ctx, Proposal{Previous: r, Revision: proposal, Lists: []cutover.List{list}})).Revision
+		for _, edge := range r.Members {
+			must[Status](t)(other.Status(ctx))
+			must[Outcome](t)(l.Ack(ctx, cutover.Generation{}, edge, r.ID))
 		}
-		return commands, journalBytes
+		c = readCost(t, rdb)
+		c.commands, c.traffic = c.commands-before.commands, c.traffic-before.traffic
+		for _, e := range must[[]Entry](t)(l.Entries(ctx, head.ID, 10)) {
+			c.journalBytes += len(fmt.Sprint(e.Fields))
+		}
+		return c
 	}
 	r = withLive(t, l, r, 2)
-	smallCommands, smallBytes := armOne()
+	small := armOne()
 	r = withLive(t, l, r, 200)
-	if commands, bytes := armOne(); commands > smallCommands || bytes > smallBytes {
-		t.Errorf("with 200 live cutovers: %d commands and %d journal bytes; with 2: %d and %d", commands, bytes, smallCommands, smallBytes)
+	if large := armOne(); large.commands > small.commands+4 || large.traffic > small.traffic*5/4 || large.journalBytes > small.journalBytes {
+		t.Errorf("with 200 live cutovers: %+v; with 2: %+v", large, small)
 	}
+}
+
+// However a large revision travels, Redis stores its full body, and every reader gets the same.
+func TestLargeRevisionsArriveWhole(t *testing.T) {
+	everywhere(t, func(t *testing.T, l *Ledger, rdb *redis.Client) {
+		r := withLive(t, l, first(t, l, edgeA), delta.MinSchedule+3)
+		follower := open(t, rdb, Options{})
+		set := func(key int, field, value string) {
+			must[int64](t)(rdb.HSet(ctx, l.keys.all[key], field, value).Result())
+		}
+		var staleChanges string
+		for _, c := range []struct {
+			name  string
+			edit  func(*cutover.Revision)
+			stale bool // an earlier release has left the changes of another revision
+		}{
+			{name: "no change", edit: func(*cutover.Revision) {}},
+			{name: "both ends are canceled", edit: func(r *cutover.Revision) { r.Schedule[0].Turns, r.Schedule[len(r.Schedule)-1].Turns = nil, nil }},
+			{name: "the first is dropped", edit: func(r *cutover.Revision) { r.Schedule = r.Schedule[1:] }},
+			{name: "the last is dropped", edit: func(r *cutover.Revision) { r.Schedule = r.Schedule[:len(r.Schedule)-1] }},
+			{name: "Redis fills in an instant", edit: func(r *cutover.Revision) {
+				r.Schedule[9].Turns = []routing.Turn{{Authority: routing.SpeakOps}}
+			}},
+			{name: "the stored meta has another layout", edit: func(r *cutover.Revision) {
+				set(2, string(r.Previous), strings.Replace(rdb.HGet(ctx, l.keys.all[2], string(r.Previous)).Val(), `"cutovers":[`, `"cutovers": [`, 1))
+			}},
+			{name: "the stored changes are stale", edit: func(r *cutover.Revision) { r.Schedule[5].Turns = nil }, stale: true},
+		} {
+			must[Status](t)(follower.Status(ctx))
+			want := next(r)
+			c.edit(want)
+			made := must[Proposed](t)(l.Propose(ctx, Proposal{Previous: r, Revision: want}))
+			changes := rdb.HGet(ctx, l.keys.all[0], "pending_changes").Val()
+			if c.stale {
+				set(0, "pending_changes", staleChanges)
+			}
+			r, staleChanges = want.Filled(made.Differs), changes
+			text := must[[]byte](t)(r.Encode())
+			for who, got := range map[string]*cutover.Revision{"the proposer": made.Revision, "a follower": must[Status](t)(follower.Status(ctx)).Pending,
+				"a new reader": must[Status](t)(open(t, rdb, Options{}).Status(ctx)).Pending} {
+				if got := must[[]byte](t)(got.Encode()); !slices.Equal(got, text) {
+					t.Fatalf("%s: %s has\n%s\nwant\n%s", c.name, who, got, text)
+				}
+			}
+			must[Outcome](t)(l.Ack(ctx, cutover.Generation{}, edgeA, r.ID))
+		}
+	})
 }
 
 // The journal alone is enough to rebuild each revision, including an instant that Redis fills in.

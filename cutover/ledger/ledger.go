@@ -36,8 +36,6 @@ type Ledger struct {
 
 	heard func(answer) // by tests: every answer, with the store time it was given at
 
-	decoder delta.Decoder
-
 	mu     sync.Mutex
 	bodies known // decoded already; at most maxBodies
 }
@@ -214,7 +212,24 @@ func (l *Ledger) body(id cutover.RevisionID, text string, k known) (*cutover.Rev
 	if id == "" || text == "" && k[id] != nil {
 		return k[id], nil
 	}
-	r, err := l.decoder.Decode(text)
+	r, err := cutover.DecodeRevision([]byte(text))
+	return l.remember(id, r, err)
+}
+
+// proposed is like body for an answer that has either a body or the changes since prev.
+func (l *Ledger) proposed(id cutover.RevisionID, a answer, prev *cutover.Revision, k known) (*cutover.Revision, error) {
+	if a.text["changes"] == "" {
+		return l.body(id, a.text["body"], k)
+	}
+	r, err := cutover.DecodeRevision([]byte(a.text["changes"]))
+	if err == nil {
+		r, err = delta.Delta{Changes: r, Dropped: linesOf[cutover.ID](a.text["dropped"])}.Apply(prev)
+	}
+	return l.remember(id, r, err)
+}
+
+// remember caches the result of decoding the revision with the given ID.
+func (l *Ledger) remember(id cutover.RevisionID, r *cutover.Revision, err error) (*cutover.Revision, error) {
 	if err == nil && r.ID != id {
 		err = fmt.Errorf("it is that of %s", r.ID)
 	}

@@ -55,7 +55,7 @@ func (l *Ledger) Status(ctx context.Context, asked ...cutover.RevisionID) (Statu
 	if s.Committed, err = l.body(cutover.RevisionID(a.text["committed"]), a.text["committed_body"], k); err != nil {
 		return Status{}, err
 	}
-	if s.Pending, err = l.body(cutover.RevisionID(a.text["pending"]), a.text["pending_body"], k); err != nil {
+	if s.Pending, err = l.proposed(cutover.RevisionID(a.text["pending"]), a, s.Committed, k); err != nil {
 		return Status{}, err
 	}
 	if !s.Recovered && !s.Changed {

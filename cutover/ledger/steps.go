@@ -50,22 +50,26 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 	if p.Revision.Floats() {
 		now = cutover.NowPlusLead
 	}
-	var changes []byte
-	var dropped string
+	full := proposalText{body: string(text), meta: metaOf(p.Previous, p.Revision)}
+	short := full
 	if delta.Worthwhile(p.Previous, p.Revision) && p.Revision.Number%checkpointEvery != 0 {
-		d := delta.Between(p.Previous, p.Revision)
-		if changes, err = d.Changes.Encode(); err != nil {
+		if short, err = full.abbreviate(p.Previous, p.Revision); err != nil {
 			return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
 		}
-		dropped = joined(d.Dropped)
 	}
-	r := request{step: proposeStep, generation: p.Generation, args: []any{
-		string(p.Revision.ID), text, metaOf(p.Previous, p.Revision), p.Who, now, p.Note, string(changes), dropped}}
+	send := func(t *proposalText) (answer, error) {
+		a, _, err := l.run(ctx, request{step: proposeStep, generation: p.Generation, args: []any{
+			string(p.Revision.ID), t.body, t.meta, p.Who, now, p.Note, t.changes, t.dropped, t.checksum}})
+		return a, err
+	}
 	// A claim may be lost to another that has the same numbers and is proposed
 	// first; then claiming again names the overlap.
 	const tries = 3
 	for try := 0; ; try++ {
-		a, _, err := l.run(ctx, r)
+		a, err := send(&short)
+		if a.word == "send_in_full" {
+			a, err = send(&full)
+		}
 		if refused, ok := spoken(err); ok {
 			switch refused.word {
 			case "unclaimed":
@@ -87,7 +91,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 		if err != nil {
 			return Proposed{}, err
 		}
-		filled, err := l.body(p.Revision.ID, a.text["body"], nil)
+		filled, err := l.proposed(p.Revision.ID, a, p.Previous, nil)
 		return Proposed{filled, a.at("differs"), a.at("deadline")}, err
 	}
 }

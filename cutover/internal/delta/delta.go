@@ -1,7 +1,8 @@
 // Package delta represents a revision as its difference from the previous one.
 //
 // A revision lists every live cutover, so its size grows with the schedule although it usually
-// changes one cutover. Journals store a Delta instead when the schedule is large.
+// changes one cutover. When the schedule is large, journals store a Delta instead, and edges
+// receive one from Redis.
 package delta
 
 import (

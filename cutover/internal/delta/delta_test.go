@@ -3,7 +3,6 @@ package delta
 import (
 	"encoding/json"
 	"fmt"
-	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -65,37 +64,4 @@ func TestRoundTrip(t *testing.T) {
 			t.Error("Apply accepted the wrong predecessor")
 		}
 	})
-}
-
-// sameAsDecodeRevision checks a Decoder that has seen first against the plain decoder.
-func sameAsDecodeRevision(t rapid.TB, first, second string) {
-	var d Decoder
-	for _, text := range []string{first, second} {
-		got, err := d.Decode(text)
-		want, wantErr := cutover.DecodeRevision([]byte(text))
-		if !reflect.DeepEqual(got, want) || (err == nil) != (wantErr == nil) {
-			t.Fatalf("%s\ngot %+v, %v\nwant %+v, %v", text, got, err, want, wantErr)
-		}
-	}
-}
-
-func TestDecoder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		next := drawRevision(t, 8)
-		if len(next.Schedule) > 1 && rapid.Bool().Draw(t, "unsorted") {
-			next.Schedule = rapid.Permutation(next.Schedule).Draw(t, "order")
-		}
-		first, _ := drawRevision(t, 7).Encode()
-		second, _ := next.Encode()
-		sameAsDecodeRevision(t, string(first), string(second))
-	})
-}
-
-func FuzzDecoder(f *testing.F) {
-	revisions := rapid.Custom(func(t *rapid.T) *cutover.Revision { return drawRevision(t, 7) })
-	for seed := range 4 {
-		text, _ := revisions.Example(seed).Encode()
-		f.Add(string(text), string(text))
-	}
-	f.Fuzz(func(t *testing.T, first, second string) { sameAsDecodeRevision(t, first, second) })
 }

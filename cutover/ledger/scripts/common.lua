@@ -277,7 +277,7 @@ local function witnessed()
 end
 
 local function no_pending()
-  for _, name in ipairs({'pending', 'pending_number', 'differs', 'proposed_at', 'deadline'}) do set(name, '') end
+  for _, name in ipairs({'pending', 'pending_number', 'pending_changes', 'pending_dropped', 'differs', 'proposed_at', 'deadline'}) do set(name, '') end
   call('DEL', K.acks, K.coming)
   count('coming')
 end

@@ -2,8 +2,9 @@
 --
 -- ARGV  3 revision  4 body  5 meta  6 who  7 the text in body and meta that
 --       stands for now + lead ('' for none)  8 note for the journal
---       9 the body without its unchanged cutovers, which the journal gets in place of
+--       9 the body without its unchanged cutovers, which the journal and the edges get in place of
 --       the body ('' for none)  10 the cutovers that it drops, one per line
+--       11 the SHA-1 of body and meta if these are abbreviated ('' otherwise); see abbreviate.go
 --
 -- The id is the operation: a repeat gets what the first one came to.
 
@@ -20,6 +21,16 @@ end
 if call('HEXISTS', K.aborted, id) == 1 then return answer('aborted', 'why', call('HGET', K.aborted, id)) end
 if get('pending') ~= '' then
   return answer('pending', 'pending', get('pending'), 'proposer', get('proposer'), 'deadline', get('deadline'), 'waiting', lines(missing(meta_of(get('pending')))))
+end
+
+if ARGV[11] ~= '' then
+  local function expand(text, key, anchor)
+    local old = call('HGET', key, get('committed')) or ''
+    local _, base = string.find(old, anchor, 1, true)
+    return (string.gsub(text, '\1(%d+),(%d+)\1', function(from, to) return string.sub(old, (base or 0) + from + 1, (base or 0) + to) end))
+  end
+  body, meta_text = expand(body, K.bodies, '"schedule":['), expand(meta_text, K.metas, '"cutovers":[')
+  if redis.sha1hex(body .. meta_text) ~= ARGV[11] then return answer('send_in_full') end
 end
 
 local meta = cjson.decode(meta_text)
@@ -88,6 +99,8 @@ call('HSET', K.bodies, id, body)
 call('HSET', K.metas, id, meta_text)
 set('pending', id)
 set('pending_number', meta.number)
+set('pending_changes', changes)
+set('pending_dropped', ARGV[10])
 set('differs', differs and whole(differs) or '')
 set('proposed_at', whole(now))
 set('deadline', whole(deadline))
@@ -100,4 +113,4 @@ for _, c in ipairs(meta.cutovers) do
 end
 count('coming')
 save()
-return answer('ok', 'pending', id, 'differs', get('differs'), 'deadline', whole(deadline), 'body', body)
+return answer('ok', 'pending', id, 'differs', get('differs'), 'deadline', whole(deadline), unpack(content))

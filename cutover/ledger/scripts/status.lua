@@ -27,6 +27,14 @@ if pending ~= '' and recovered then
   if not meta then return answer('damaged', 'key', K.metas, 'problem', 'the pending revision is missing') end
   waiting = missing(meta)
 end
+-- A caller that has the committed revision gets only the changes. Earlier releases neither write
+-- nor clear them, so they may be those of another revision.
+local content
+if not known[pending] and known[get('committed')] and string.find(get('pending_changes'), '{"id":"' .. pending .. '"', 1, true) == 1 then
+  content = {'changes', get('pending_changes'), 'dropped', get('pending_dropped')}
+else
+  content = {'body', body(pending)}
+end
 local word = 'ok'
 if get('generation') == '' then
   word = 'empty'
@@ -34,8 +42,8 @@ elseif not recovered then
   word = 'unrecovered'
 end
 return answer(word, 'committed_body', body(get('committed')), 'committed_at', get('committed_at'),
-  'pending', pending, 'pending_number', get('pending_number'), 'pending_body', body(pending), 'differs', get('differs'),
+  'pending', pending, 'pending_number', get('pending_number'), 'differs', get('differs'),
   'proposed_at', get('proposed_at'), 'deadline', get('deadline'), 'proposer', get('proposer'),
   'acked', lines(call('HKEYS', K.acks)), 'waiting', lines(waiting),
   'aborted', lines(aborted), 'passed', lines(passed), 'off', lines(call('HKEYS', K.off)),
-  'reported', lines(call('HKEYS', K.reports)), 'journal_id', get('journal_id'), 'journal_head', get('journal_head'))
+  'reported', lines(call('HKEYS', K.reports)), 'journal_id', get('journal_id'), 'journal_head', get('journal_head'), unpack(content))
