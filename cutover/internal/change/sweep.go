@@ -75,11 +75,12 @@ func (w *Sweeper) Sweep(ctx context.Context, pass *docstore.Pass) error {
 			due[live.Cutover] = true
 		}
 	}
+	passed := s.cfg.Clock.Now().After // reading the clock takes system calls
 	changed, err := s.Live(ctx, func(st *State) bool {
-		if tl := st.Timeline(); tl != nil && !s.Passed(tl.Last()) {
+		if tl := st.Timeline(); tl != nil && !passed(tl.Last()) {
 			pass.At(tl.Last())
 		}
-		return st.timelineEvent(s.Passed) != nil
+		return st.timelineEvent(passed) != nil
 	})
 	if err != nil {
 		return err

@@ -64,7 +64,7 @@ func findWatched(ctx context.Context, pass *docstore.Pass, cutovers Cutovers, fl
 		if flip.IsZero() || st.Plan().Purpose.To() == routing.AuthorityNone {
 			return false
 		}
-		if !cutovers.Passed(flip) {
+		if flip.After(st.Status.Now) || !cutovers.Passed(flip) { // the first test spares reading the clock
 			pass.At(flip)
 			return false
 		}
