@@ -74,7 +74,7 @@ func (b *board) glance() tea.Msg {
 	g.at = time.Now()
 	ids := []string{b.cutover}
 	if b.cutover == "" {
-		all, err := b.edge.Cutovers(b.ctx)
+		all, err := b.edge.RecentCutovers(b.ctx, g.chain.Now)
 		if err != nil {
 			g.err = err
 			return g

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -32,12 +31,8 @@ func waits(r *admin.PortOut) bool {
 // leavingUnanswered are the orders whose request waits for somebody. An edge that cannot say,
 // because it has no store of cutovers or it is away, has none: its own state says that.
 func leavingUnanswered(ctx context.Context, edge *client.Client) ([]admin.Order, error) {
-	list, err := edge.ListOrders(ctx, admin.ListQuery{Selection: admin.Selection{Filter: []string{"port_out.state!="}}})
-	all := list.Orders
+	all, err := edge.RecentOrders(ctx, time.Now(), "port_out.state!=")
 	var p *admin.Problem
-	if errors.As(err, &p) && p.Status == http.StatusUnprocessableEntity {
-		all, err = edge.Orders(ctx) // an earlier release has no filters
-	}
 	if errors.As(err, &p) {
 		return nil, nil
 	}

@@ -196,8 +196,8 @@ type ProposalQuery struct {
 func CutoversOf(d CutoverReader) Resource {
 	tag, path := "cutovers", "/v1/cutovers/{cutover}"
 	return func(a *API) {
-		listOf(a, Op{ID: "list-cutovers", Path: "/v1/cutovers", Tag: tag, Summary: "Every cutover, live ones first"},
-			func(ctx context.Context) ([]Cutover, error) { return d.Cutovers(ctx) },
+		historyOf(a, Op{ID: "list-cutovers", Path: "/v1/cutovers", Tag: tag, Summary: "Every cutover, live ones first"},
+			cutoversSince(d),
 			func(x *Cutover) string { return x.Cutover },
 			func(page []Cutover, p Paging) CutoverList {
 				for i := range page {

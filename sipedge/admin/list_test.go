@@ -22,9 +22,13 @@ type lists struct {
 	orders  []Order
 	calls   []ladder.Call
 	entries int
+	since   time.Time // of the last request for orders
 }
 
-func (l *lists) Orders(context.Context) ([]Order, error) { return l.orders, nil }
+func (l *lists) OrdersSince(_ context.Context, t time.Time) ([]Order, error) {
+	l.since = t
+	return l.orders, nil
+}
 func (l *lists) List(ladder.Filter) ([]ladder.Call, int) { return l.calls, 0 }
 func (l *lists) Stats() ladder.Stats                     { return ladder.Stats{} }
 
@@ -81,7 +85,10 @@ func TestListFilterAndPages(t *testing.T) {
 	if page = getList[OrderList](t, s, "/v1/orders?"+q.Values().Encode()); ids(page) != "578" || page.Next != "" {
 		t.Errorf("last page: %s %+v", ids(page), page.Paging)
 	}
-	for _, query := range []string{"filter=state%3Darmed", "filter=kind%3Dport", "limit=-1"} {
+	if getList[OrderList](t, s, "/v1/orders?since=2027-01-15T08:00:00Z"); l.since.Unix() != 1_800_000_000 {
+		t.Errorf("the desk was asked for orders since %s", l.since)
+	}
+	for _, query := range []string{"filter=state%3Darmed", "filter=kind%3Dport", "limit=-1", "since=yesterday"} {
 		if w := s.ask(ask{path: "/v1/orders?" + query}); w.Code != 422 {
 			t.Errorf("%s: %d %s", query, w.Code, w.Body)
 		}

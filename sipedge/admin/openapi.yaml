@@ -5121,6 +5121,14 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+          explode: false
+          in: query
+          name: since
+          schema:
+            description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+            format: date-time
+            type: string
       responses:
         "200":
           content:
@@ -8429,6 +8437,14 @@ paths:
             format: int64
             minimum: 0
             type: integer
+        - description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+          explode: false
+          in: query
+          name: since
+          schema:
+            description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+            format: date-time
+            type: string
       responses:
         "200":
           content:

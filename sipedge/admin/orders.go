@@ -105,8 +105,8 @@ const maxPlan = 5 << 20
 // OrdersBy keeps port orders.
 func OrdersBy(d OrderDesk) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-orders", Path: "/v1/orders", Tag: "orders", Summary: "Every port order"},
-			func(ctx context.Context) ([]Order, error) { return d.Orders(ctx) },
+		historyOf(a, Op{ID: "list-orders", Path: "/v1/orders", Tag: "orders", Summary: "Every port order"},
+			ordersSince(d),
 			func(x *Order) string { return x.Order },
 			func(page []Order, p Paging) OrderList { return OrderList{page, p} })
 		handle(a, Op{ID: "get-order", Method: http.MethodGet, Path: "/v1/orders/{order}", Tag: "orders", Errors: []int{404}, Summary: "One port order, whole"},

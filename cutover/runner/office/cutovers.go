@@ -22,23 +22,31 @@ var phaseOrder = []order.Phase{order.Flipped, order.Arming, order.Armed, order.C
 
 // Cutovers implements admin.CutoverReader.
 func (f Office) Cutovers(ctx context.Context) ([]admin.Cutover, error) {
-	plans, err := f.orders.Plans().All(ctx)
+	return f.CutoversSince(ctx, time.Time{})
+}
+
+// CutoversSince is like Cutovers, but leaves out those that ended before t.
+func (f Office) CutoversSince(ctx context.Context, t time.Time) ([]admin.Cutover, error) {
+	plans, err := f.orders.Plans().Since(ctx, t)
 	if err != nil {
 		return nil, problem(err)
 	}
-	all, ordersErr := f.orders.Orders().All(ctx)
-	approvals, approvalsErr := f.changes.Approvals().All(ctx)
-	rehearsals, rehearsalsErr := f.rehearser.Rehearsals().All(ctx)
-	watches, watchesErr := f.judge.Watches().All(ctx)
+	ids, orderIDs := docstore.IDs(plans), make([]string, len(plans))
+	for i := range plans {
+		orderIDs[i] = string(plans[i].Value.Plan.Order)
+	}
+	owners, ordersErr := f.orders.Orders().Lookup(ctx, orderIDs)
+	approvals, approvalsErr := f.changes.Approvals().Lookup(ctx, ids)
+	rehearsals, rehearsalsErr := f.rehearser.Rehearsals().Lookup(ctx, ids)
+	watches, watchesErr := f.judge.Watches().Lookup(ctx, ids)
 	status, err := f.opts.Chain.Status(ctx)
 	if err = cmp.Or(ordersErr, approvalsErr, rehearsalsErr, watchesErr, err); err != nil {
 		return nil, problem(err)
 	}
 	byPhase, st := map[order.Phase][]admin.Cutover{}, &change.State{Status: status}
-	for _, st.PlanDoc = range plans {
-		id := st.PlanDoc.ID
-		if st.OrderDoc = docstore.Find(all, string(st.Plan().Order)); st.OrderDoc.Exists() {
-			view := f.cutoverView(st, change.Review{Approvals: f.changes.Recheck(st, docstore.Find(approvals, id).Value.Given), Rehearsal: docstore.Find(rehearsals, id)}, docstore.Find(watches, id).Value)
+	for i := range plans {
+		if st.PlanDoc, st.OrderDoc = plans[i], owners[i]; st.OrderDoc.Exists() {
+			view := f.cutoverView(st, change.Review{Approvals: approvals[i].Value.Given, Rehearsal: rehearsals[i]}, watches[i].Value)
 			byPhase[order.Phase(view.Phase)] = append(byPhase[order.Phase(view.Phase)], view)
 		}
 	}

@@ -16,9 +16,14 @@ import (
 
 // Orders implements admin.OrderDesk.
 func (f Office) Orders(ctx context.Context) ([]admin.Order, error) {
-	all, err := f.orders.Orders().All(ctx)
-	requests, requestsErr := f.portOuts.Requests().All(ctx)
-	links, linksErr := f.links.Reader().All(ctx)
+	return f.OrdersSince(ctx, time.Time{})
+}
+
+// OrdersSince is like Orders, but leaves out those that finished before t.
+func (f Office) OrdersSince(ctx context.Context, t time.Time) ([]admin.Order, error) {
+	all, err := f.orders.Orders().Since(ctx, t)
+	requests, requestsErr := f.portOuts.Requests().Lookup(ctx, docstore.IDs(all))
+	links, linksErr := f.links.Reader().Lookup(ctx, docstore.IDs(all))
 	if err = cmp.Or(err, requestsErr, linksErr); err != nil {
 		return nil, problem(err)
 	}

@@ -193,8 +193,8 @@ func (p tap) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	}
 }
 
-// Once finished orders are indexed, neither a start, nor a plan, nor an arming reads them or copies
-// them again. They can still be listed and searched.
+// Once finished orders are indexed, no start, plan, arming or list of recent items reads them or
+// copies them again. They can still be listed and searched.
 func TestFinishedOrdersAreNotRead(t *testing.T) {
 	h := newFixture(t)
 	h.plans(time.Now().Add(time.Hour).Truncate(time.Second))
@@ -212,7 +212,7 @@ func TestFinishedOrdersAreNotRead(t *testing.T) {
 	var reads atomic.Int64
 	rdb := redis.NewClient(h.rdb.Options())
 	defer rdb.Close()
-	rdb.AddHook(tap{text: "done-", seen: &reads})
+	rdb.AddHook(tap{text: `"id":"done-`, seen: &reads})
 	h.o.Chain, err = ledger.New(rdb, "speakops", ledger.Options{})
 	h.must(err)
 	h.reopen()
@@ -222,6 +222,10 @@ func TestFinishedOrdersAreNotRead(t *testing.T) {
 	h.until("the copy to show the arming", h.copiedArmed)
 	after, err := h.run.KeptDocuments()
 	h.must(err)
+	recent, err := h.OrdersSince(t.Context(), time.Now())
+	if cutovers, cutoversErr := h.CutoversSince(t.Context(), time.Now()); len(recent) != 1 || len(cutovers) != 1 {
+		t.Errorf("%d unfinished orders and %d cutovers: %v", len(recent), len(cutovers), errors.Join(err, cutoversErr))
+	}
 	if reads.Load() != 0 || !bytes.HasPrefix(after, before) || len(after)-len(before) > len(before)/10 {
 		t.Errorf("%d reads of finished orders; the copy grew from %d to %d bytes", reads.Load(), len(before), len(after))
 	}

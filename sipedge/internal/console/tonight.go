@@ -37,11 +37,12 @@ func (c *Console) readEvening(ctx context.Context, _ string, before *evening) *e
 	api := c.as(watcher, readWithin)
 	e.Read = time.Now()
 	e.Err = func() (err error) {
-		cutovers, err := api.ListCutovers(ctx, where("phase!=settled,cancelled,rolled_back|window_close>"+e.Read.Add(-recentFor).UTC().Format(time.RFC3339)))
+		since := e.Read.Add(-recentFor)
+		cutovers, err := api.RecentCutovers(ctx, since, "phase!=settled,cancelled,rolled_back|window_close>"+since.UTC().Format(time.RFC3339))
 		if err != nil {
 			return err
 		}
-		e.Cutovers = cutovers.Cutovers
+		e.Cutovers = cutovers
 		if e.Edges, err = brief.Keep(e.Edges)(api.Edges(ctx)); err != nil {
 			return err
 		}
@@ -54,12 +55,12 @@ func (c *Console) readEvening(ctx context.Context, _ string, before *evening) *e
 		for i := range e.Cutovers {
 			ids = append(ids, e.Cutovers[i].Order)
 		}
-		orders, err := api.ListOrders(ctx, where(awaitingPortOut+"|order="+strings.Join(ids, ",")))
+		orders, err := api.RecentOrders(ctx, since, awaitingPortOut+"|order="+strings.Join(ids, ","))
 		if err != nil {
 			return err
 		}
 		e.Orders = map[string]admin.Order{}
-		for _, o := range orders.Orders {
+		for _, o := range orders {
 			e.Orders[o.Order] = o
 		}
 		e.Facts = e.Read
