@@ -134,7 +134,11 @@ func (o *RowReader) Numbers(in io.Reader, name string) (all []routing.PublicNumb
 }
 
 func (o *RowReader) read(in io.Reader, name string, list bool) (*rowReader, error) {
-	r := &rowReader{file: name, opts: o, list: list}
+	return (&rowReader{file: name, opts: o, list: list}).read(in)
+}
+
+func (r *rowReader) read(in io.Reader) (*rowReader, error) {
+	o, name := r.opts, r.file
 	var err error
 	if r.plan, err = o.check(); err != nil {
 		return r, err
@@ -186,6 +190,8 @@ type rowReader struct {
 	near  e164.Plan // cache of planNear
 	list  bool      // only numbers are asked for
 	exact bool      // numbers name stored records and are never corrected
+
+	extra *extraColumns // nil unless List was called
 
 	meanings map[string]meaning // cache of columnOf
 	names    map[string]string  // what the file calls our columns, where that differs

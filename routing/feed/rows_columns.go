@@ -216,6 +216,12 @@ func (r *rowReader) head(line int, names []string, sample [][]string) ([]string,
 		switch {
 		case strings.TrimSpace(name) == "":
 			continue
+		case r.extra.fieldOf(name) != "":
+			r.extraHeading(line, name, seen)
+			if field := r.extra.fieldOf(name); squashed(field) != squashed(name) {
+				read = append(read, fmt.Sprintf("%q is %s", strings.TrimSpace(name), field))
+			}
+			continue
 		case redundant[i], r.list && word != fieldPublicNumber && !isPart(word) && !slices.Contains(billing, squashed(name)):
 			out = append(out, strings.TrimSpace(name))
 			continue

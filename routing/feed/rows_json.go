@@ -291,6 +291,10 @@ func (r *rowReader) record(line int, members []node) {
 		own = r.add(line, r.withSet(cells))
 	}
 	for _, m := range ignored {
+		if text, plain := scalar(m.text); plain && r.extra.fieldOf(m.key) != "" {
+			r.extraCell(line, own, m.key, text)
+			continue
+		}
 		g, seen := r.ignoredKeys[m.key]
 		if !seen {
 			g = r.ignoreKey(m.key)

@@ -47,13 +47,13 @@ func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 	}
 	r.callThem(columns, names)
 	btn, number := -1, slices.Index(columns, fieldPublicNumber)
-	if r.list {
+	if r.list && r.extra == nil {
 		btn = slices.IndexFunc(names, func(name string) bool { return slices.Contains(billing, squashed(name)) && !r.isMapped(name) })
 	}
 	ignored := make([]*region, len(names))
 	for i, name := range names {
 		switch {
-		case columns[i] != "" || i == btn || r.ignoresSilently(name):
+		case columns[i] != "" || i == btn || r.extra.fieldOf(name) != "" || r.ignoresSilently(name):
 		case name == "":
 			ignored[i] = r.region(unnamed(i)+" (no heading)", unnamed(i))
 			ignored[i].mayEnd = i > number
@@ -82,6 +82,9 @@ func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 		var own e164.Span
 		if !onlyFormulas(record, columns) {
 			own = r.add(line, r.withSet(cells))
+		}
+		for i, name := range names {
+			r.extraCell(line, own, name, sheet.Unescape(record[i]))
 		}
 		for i, g := range ignored {
 			if g != nil {

@@ -31,7 +31,8 @@ func (f *Finder) workbook(in io.Reader) (t *Table, err error) {
 	if err != nil {
 		return nil, err
 	}
-	book, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxInMemory})
+	book, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxInMemory,
+		ShortDatePattern: "yyyy-mm-dd"})
 	if err != nil {
 		return nil, unreadableWorkbook(err)
 	}
