@@ -35,6 +35,8 @@ type World struct {
 	Legacy   *Route // default of each authority, nil for none
 	SpeakOps *Route
 
+	Country string // the default_country of the trunks; empty if they differ
+
 	// Schedules looks a number up in the revisions in force, which it loads when
 	// it is called: after the clock was read (rule 9). nil: no cutover is live.
 	Schedules func(PublicNumber) (Schedule, bool)

@@ -335,8 +335,20 @@ func (top *compiler) study(c *configs.Edge) {
 	top.routing = routing.World{
 		Table: top.edge.parts.Table, Freshness: top.edge.parts.Freshness, MaxAge: c.Numbers.MaxStaleness, Routes: routes,
 		Legacy: routes[routing.RouteID(c.Defaults.Legacy)], SpeakOps: routes[routing.RouteID(c.Defaults.SpeakOps)],
-		Health: top.set.Alive, Schedules: top.edge.parts.Schedules, HoldFor: 2 * c.Clock.MaxError,
+		Health: top.set.Alive, Schedules: top.edge.parts.Schedules, HoldFor: 2 * c.Clock.MaxError, Country: commonCountry(c.Trunks),
 	}
+}
+
+// commonCountry returns the default_country of the trunks that have one, or "" if they differ.
+func commonCountry(trunks []configs.Trunk) (country string) {
+	for i := range trunks {
+		if c := trunks[i].DefaultCountry; country == "" {
+			country = c
+		} else if c != "" && c != country {
+			return ""
+		}
+	}
+	return country
 }
 
 // Headers that end at this edge: the parent of its span, and a password's proof.

@@ -1,5 +1,12 @@
 package order
 
+import (
+	"fmt"
+
+	"github.com/speakops/sipedge/routing"
+	"github.com/speakops/sipedge/routing/e164"
+)
+
 // File is what `cutoverctl plan FILE` reads: an order, a cutover, or both.
 type File struct {
 	// Zone is that of every wall time below that names none.
@@ -8,15 +15,35 @@ type File struct {
 	Country string `json:"country,omitempty"`
 	Order   *Order `json:"order,omitempty"`
 	Cutover *Plan  `json:"cutover,omitempty"`
+	// Records is used when the missing number records of the order are created.
+	Records *Records `json:"records,omitempty"`
+}
+
+// Records holds the fields of number records that do not follow from their order.
+type Records struct {
+	Destinations []Destinations `json:"destinations,omitempty"`
+}
+
+// Destinations are the forwarding destinations of one number.
+type Destinations struct {
+	Number   routing.PublicNumber `json:"number"`
+	Legacy   routing.Destination  `json:"legacy_destination,omitempty"`
+	SpeakOps routing.Destination  `json:"speakops_destination,omitempty"`
 }
 
 // ParseFile reads a File in YAML, of which JSON is a part. An order's standing
 // may say what papers there are; where it stands, only events say. The error is
 // Mistakes, with lines.
 func ParseFile(data []byte, zones Zones) (File, error) {
+	return new(Defaults).ParseFile(data, zones)
+}
+
+// ParseFile is like the function ParseFile, with more defaults.
+func (defaults *Defaults) ParseFile(data []byte, zones Zones) (File, error) {
 	var f File
 	d := newDecoder(false)
 	d.zones = zones
+	d.plan, _ = e164.PlanFor(defaults.Country)
 	if !d.document(data, &f) {
 		return f, d.report.err()
 	}
@@ -28,25 +55,39 @@ func ParseFile(data []byte, zones Zones) (File, error) {
 		d.untold(o)
 	}
 	if p := f.Cutover; p != nil {
-		if p.Order == "" && f.Order != nil {
-			p.Order = f.Order.ID
-		}
-		if p.FOC == "" && f.Order != nil && f.Order.FOC != nil {
-			p.FOC = f.Order.FOC.Version
-		}
 		d.planWalls(p, d.report.under("cutover"), zones, f.Zone)
 	}
 	if !d.report.none() {
 		return f, d.report.err()
 	}
+	defaults.fill(&f, d.report, zones)
 	if f.Order != nil {
 		f.Order.check(d.report.under("order"))
+	}
+	if f.Records != nil {
+		f.Records.check(d.report.under("records"), f.Order)
 	}
 	if f.Cutover != nil {
 		f.Cutover.checkID(d.report.under("cutover"))
 		f.Cutover.checkDraft(d.report.under("cutover"))
 	}
 	return f, d.report.err()
+}
+
+// check validates the destinations and normalizes them. o may be nil.
+func (rs *Records) check(r report, o *Order) {
+	for i := range rs.Destinations {
+		d, at := &rs.Destinations[i], r.under(fmt.Sprintf("destinations[%d]", i))
+		if o == nil || !o.Numbers.Has(d.Number) {
+			at.add("number", "is not in the order of this file", "use one of its numbers")
+		}
+		for j, value := range []*routing.Destination{&d.Legacy, &d.SpeakOps} {
+			var err error
+			if *value, err = routing.ParseDestination(string(*value)); err != nil {
+				at.add([]string{"legacy_destination", "speakops_destination"}[j], err.Error(), "write an E.164 number or a SIP URI")
+			}
+		}
+	}
 }
 
 // untold are the keys a file must not have: a state is not claimed.

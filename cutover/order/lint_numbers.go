@@ -10,7 +10,7 @@ import (
 func (l *linter) billing() {
 	o := l.o
 	switch in := o.Numbers.Has(o.BillingNumber); {
-	case o.BillingNumber == 0:
+	case o.BillingNumber == 0, o.NumberType == routing.TollFree && !o.BillingNumber.TollFree(): // a local BTN needs a separate order
 	case o.Scope == Partial && in && o.NewBillingNumber == 0:
 		l.each(o.BillingNumber, "billing_number_in_partial", "billing_number", "give the account a new_billing_number first, or take it out of the order",
 			"the account's billing number leaves, and its other numbers may be disconnected with it")
@@ -141,6 +141,11 @@ func (l *linter) siblings() {
 		there := routing.SameName(r.LosingProvider, o.LosingProvider) || r.LosingProvider == "" && routing.SameName(r.CurrentServingProvider, o.LosingProvider)
 		if !there || r.RoutingAuthority != routing.Legacy || !routing.SameName(r.CustomerAssignment, o.CustomerAssignment) || o.Numbers.Has(r.PublicNumber) {
 			continue
+		}
+		if l.f.InOrder != nil {
+			if _, ok := l.f.InOrder(r.PublicNumber); ok {
+				continue // it leaves with another order
+			}
 		}
 		if o.Scope == Full {
 			l.each(r.PublicNumber, "siblings_left_behind", string(o.LosingProvider), "add them to the order, or make it a partial port",

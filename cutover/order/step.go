@@ -144,6 +144,8 @@ func (s *stepping) advance(to routing.PortingState) string {
 	switch {
 	case elsewhere[to] != "":
 		return fmt.Sprintf("%s is not entered by hand; %s", to, elsewhere[to])
+	case o.alreadyPassed(to):
+		return ""
 	case o.Live.flips() && to != routing.PortedOut:
 		return fmt.Sprintf("cutover %s is %s; cancel it first, or raise an exception, which cancels it", o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.Live != nil, to == routing.SnappedBack && o.Live != nil && o.Live.Phase != RolledBack:
@@ -162,6 +164,8 @@ func (s *stepping) advance(to routing.PortingState) string {
 	case to == routing.Submitted && o.Validation.State == Failed: // most carriers validate after the submission; arming waits for it
 		return "the account check failed; correct the order, and send account_checked pending or validated (cutoverctl orders account)"
 	}
+	// The first submission of an order that was planned with its FOC does not ask for a new one.
+	confirmed := o.Confirmed()
 	for _, before := range unsaid[to] { // carriers and people seldom say these
 		if o.Kind == PortIn && (o.PortingState == routing.NoPort || o.PortingState == routing.Draft) && o.PortingState != before {
 			s.must(before)
@@ -173,11 +177,16 @@ func (s *stepping) advance(to routing.PortingState) string {
 	switch to {
 	case routing.Submitted, routing.ROCSubmitted: // a supplement answers a rejection, and asks for a new commitment
 		s.drop(Rejection)
-		o.FOC = nil
+		if !confirmed {
+			o.FOC = nil
+		}
 	case routing.Draft: // another try; what the last one was promised means nothing
 		o.FOC, o.Exceptions, o.Activated, o.Waiting, o.Validation = nil, nil, time.Time{}, nil, Validation{}
 	}
 	s.tell("order."+to.String(), "order %s is %s", o.ID, to)
+	if confirmed && to == routing.Submitted {
+		s.must(routing.FOCConfirmed)
+	}
 	return ""
 }
 
@@ -197,12 +206,17 @@ func (s *stepping) account(ev AccountChecked) string {
 	return ""
 }
 
+// signedOn is the default version of an LOA: the date or time of its signature.
+func (l *LOA) signedOn() string {
+	if l.Signed.IsZero() {
+		return ""
+	}
+	return strings.TrimSuffix(l.Signed.UTC().Format(time.RFC3339), "T00:00:00Z")
+}
+
 func (s *stepping) loa(l LOA) string {
-	if l.Version == "" && !l.Signed.IsZero() {
-		l.Version = l.Signed.UTC().Format(time.RFC3339)
-		if day, ok := strings.CutSuffix(l.Version, "T00:00:00Z"); ok { // people know the day
-			l.Version = day
-		}
+	if l.Version == "" {
+		l.Version = l.signedOn()
 	}
 	r := newReport()
 	l.check(r)

@@ -40,6 +40,7 @@ type Order struct {
 	Exceptions         []OrderException `json:"exceptions,omitempty" doc:"Any of them freezes the order."`
 	Cutover            string           `json:"cutover,omitempty" doc:"The live one."`
 	Phase              string           `json:"phase,omitempty" doc:"Of that cutover."`
+	Next               *Next            `json:"next,omitempty" doc:"The usual next step. Absent for a closed order."`
 	Revision           uint64           `json:"revision" doc:"Counts the edits."`
 	PortOut            *PortOut         `json:"port_out,omitempty" doc:"The request of another carrier for these numbers."`
 	CarrierOrder       *CarrierOrder    `json:"carrier_order,omitempty" doc:"Where it follows a carrier's."`
@@ -67,7 +68,26 @@ type OrderList struct {
 type PlanFile struct {
 	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"YAML, of which JSON is a part, with order, cutover or both, and zone for the wall times."`
 	DryRun bool   `json:"dry_run,omitempty" doc:"Read and lint it, and keep nothing."`
+
+	CreateRecords bool `json:"create_records,omitempty" doc:"Create the missing number records of the order, on the legacy side."`
+	AddCutover    bool `json:"add_cutover,omitempty" doc:"If the text has no cutover and the order has an FOC date, plan one for that time."`
 }
+
+// PlanDefaulter is implemented by an OrderDesk that has site-wide defaults.
+type PlanDefaulter interface{ PlanDefaults() PlanDefaults }
+
+// PlanDefaults are the values that an order file takes from the edge's configuration.
+type PlanDefaults struct {
+	Country string `json:"country,omitempty" example:"US" doc:"The default_country of the trunks, if they agree."`
+}
+
+// Values of Planned.Result.
+const (
+	PlanCreated   = "created"
+	PlanUpdated   = "updated"
+	PlanReopened  = "reopened"
+	PlanUnchanged = "unchanged"
+)
 
 // Planned is what became of a file.
 type Planned struct {
@@ -75,6 +95,9 @@ type Planned struct {
 	Cutover *Cutover `json:"cutover,omitempty"`
 	Lint    Lint     `json:"lint"`
 	DryRun  bool     `json:"dry_run,omitempty"`
+
+	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"reopened: the only change is that a canceled or settled cutover is planned again."`
+	NewRecords int    `json:"new_records,omitempty" doc:"Number records that were created."`
 }
 
 // zoned shows its times as people of the order's zone read them.
@@ -118,6 +141,12 @@ func OrdersBy(d OrderDesk) Resource {
 				p, err := d.Plan(ctx, Asker(ctx), in.Body)
 				return p.zoned(), err
 			})
+		show(a, Op{ID: "get-plan-defaults", Path: "/v1/plans/defaults", Tag: "orders", Summary: "Get the defaults for order files"}, func() PlanDefaults {
+			if defaulter, ok := d.(PlanDefaulter); ok {
+				return defaulter.PlanDefaults()
+			}
+			return PlanDefaults{}
+		})
 		handle(a, Op{ID: "tell-order", Method: http.MethodPost, Path: "/v1/orders/{order}/events", Tag: "orders", Errors: []int{404, 409, 422, 503}, MaxBody: maxPlan,
 			Summary: "Tell an order what the world says: a commitment, an exception, an activation, a cancellation",
 			Text:    "A word that suspends a flip first cancels the cutover that would flip; until every edge has that, the order says so."},

@@ -18,33 +18,60 @@ import (
 // Author returns the name under which an operator's work is stored.
 func Author(name string) string { return cmp.Or(name, "nobody") }
 
+// Submission is the order and the plan of a file, merged with their stored versions.
+type Submission struct {
+	Order Order
+	Plan  Plan // zero if the file has none
+
+	Created                   bool // the order is new
+	OrderChanged, PlanChanged bool
+	Reopened                  bool // the plan is the same, but its cutover had ended
+
+	recorded []string // fields that were added to the stored order without an event
+}
+
 // Submit creates or edits the order and the plan in a file, either of which may be missing, and
 // returns them as they are afterwards. A dry run validates and stores nothing.
-func (s *Service) Submit(ctx context.Context, who string, file order.File, dryRun bool) (o Order, p Plan, err error) {
+func (s *Service) Submit(ctx context.Context, who string, file order.File, dryRun bool) (Order, Plan, error) {
+	sub, err := s.prepare(ctx, who, file)
+	if err == nil && !dryRun {
+		err = s.save(ctx, who, &sub)
+	}
+	return sub.Order, sub.Plan, err
+}
+
+func (s *Service) prepare(ctx context.Context, who string, file order.File) (sub Submission, err error) {
 	var id order.ID
 	if file.Cutover != nil {
 		id = file.Cutover.Order
 	}
-	var orderChanged, planChanged bool
 	if file.Order == nil {
-		o, err = s.Get(ctx, string(id))
+		sub.Order, err = s.Get(ctx, string(id))
 	} else if id != "" && id != file.Order.ID {
 		err = Errorf(Invalid, "the cutover belongs to order %s, but the file contains order %s; use the same ID in both", id, file.Order.ID)
-	} else if o, err = s.orders.Get(ctx, string(file.Order.ID)); err == nil {
-		orderChanged, err = s.editOrder(&o, *file.Order)
+	} else if sub.Order, err = s.orders.Get(ctx, string(file.Order.ID)); err == nil {
+		err = s.editOrder(&sub, *file.Order)
 	}
 	if err == nil && file.Cutover != nil {
-		if p, err = s.plans.Get(ctx, string(file.Cutover.ID)); err == nil {
-			planChanged, err = editPlan(&p, *file.Cutover, &o.Value.Order, Author(who))
+		if sub.Plan, err = s.plans.Get(ctx, string(file.Cutover.ID)); err == nil {
+			err = editPlan(&sub, *file.Cutover, Author(who))
 		}
 	}
-	if err == nil && orderChanged && !dryRun {
-		o, err = s.SaveOrder(ctx, who, o, nil)
+	return sub, err
+}
+
+func (s *Service) save(ctx context.Context, who string, sub *Submission) (err error) {
+	if sub.OrderChanged {
+		var extra docstore.Fields
+		if len(sub.recorded) > 0 {
+			extra = docstore.Fields{"recorded": sub.recorded}
+		}
+		sub.Order, err = s.SaveOrder(ctx, who, sub.Order, extra)
 	}
-	if err == nil && planChanged && !dryRun {
-		p, err = s.SavePlan(ctx, who, &o.Value.Order, p, nil)
+	if err == nil && sub.PlanChanged {
+		sub.Plan, err = s.SavePlan(ctx, who, &sub.Order.Value.Order, sub.Plan, nil)
 	}
-	return o, p, err
+	return err
 }
 
 // SaveOrder stores a new or edited order. extra is added to the journal entry.
@@ -63,27 +90,47 @@ func (s *Service) SavePlan(ctx context.Context, who string, o *order.Order, p Pl
 	return s.plans.Put(ctx, p, ledger.Note{Kind: "planned", Who: who, Order: string(v.Order), Cutover: v.ID, Detail: docstore.Detail(fields)})
 }
 
-func (s *Service) editOrder(o *Order, next order.Order) (changed bool, err error) {
+func (s *Service) editOrder(sub *Submission, next order.Order) (err error) {
+	o := &sub.Order
 	if !o.Exists() {
 		next.Revision, next.PortingState = 1, CommonState(s.table, next.Numbers)
-		o.Value = OrderData{Order: next}
-		return true, next.Check()
+		o.Value, sub.Created, sub.OrderChanged = OrderData{Order: next}, true, true
+		return next.Check()
 	}
 	current := o.Value.Order
+	sub.recorded = addMissing(&current, &next)
 	if field, event := missingEvent(&current, &next); field != "" {
 		text, err := order.EncodeEvent(event)
 		if err != nil {
-			return false, err
+			return err
 		}
-		return false, Errorf(NeedsEvent, "the file has a different %s than order %s, and nothing was changed. If the file is correct, record the change first and plan again: cutoverctl orders tell %s '%s'",
+		return Errorf(NeedsEvent, "the file has a different %s than order %s, and nothing was changed. If the file is correct, record the change first and plan again: cutoverctl orders tell %s '%s'",
 			field, current.ID, current.ID, strings.ReplaceAll(string(text), "'", `'\''`))
 	}
 	next.Revision, next.Standing = current.Revision, current.Standing
-	if reflect.DeepEqual(next, current) {
-		return false, nil
+	if sub.OrderChanged = len(sub.recorded) > 0 || !reflect.DeepEqual(next, current); sub.OrderChanged {
+		o.Value.Order, err = current.Edit(next)
 	}
-	o.Value.Order, err = current.Edit(next)
-	return true, err
+	return err
+}
+
+// addMissing copies the LOA, account validation and FOC that current lacks from next, and returns
+// their names. It skips an order that is not in intake: a rejection, for example, voids the FOC.
+func addMissing(current, next *order.Order) (fields []string) {
+	if !current.InIntake() {
+		return nil
+	}
+	if current.LOA == nil && next.LOA != nil {
+		current.LOA, fields = next.LOA, append(fields, "loa")
+	}
+	was, is := current.Validation.State, next.Validation.State
+	if is != "" && is != was && (was == "" || was == order.NotStarted || was == order.Pending && is == order.Validated) {
+		current.Validation, fields = next.Validation, append(fields, "account_validation")
+	}
+	if current.FOC == nil && next.FOC != nil {
+		current.FOC, fields = next.FOC, append(fields, "foc")
+	}
+	return fields
 }
 
 // missingEvent finds a field that only an event may change and in which next differs from current,
@@ -118,26 +165,28 @@ func exceptionEvent(current, next []order.Exception) order.Event {
 	return order.ExceptionRaised{Exception: next[0]}
 }
 
-func editPlan(p *Plan, next order.Plan, o *order.Order, author string) (changed bool, err error) {
+func editPlan(sub *Submission, next order.Plan, author string) (err error) {
+	p, o := &sub.Plan, &sub.Order.Value.Order
 	if next.FOC == "" && o.FOC != nil {
 		next.FOC = o.FOC.Version
 	}
 	if !p.Exists() {
 		next.Revision, next.Author = 1, author
-		p.Value = PlanData{Plan: next}
-		return true, next.Check()
+		p.Value, sub.PlanChanged = PlanData{Plan: next}, true
+		return next.Check()
 	}
 	current := p.Value.Plan
 	next.Revision, next.Author = current.Revision, current.Author
 	if len(next.Acknowledged) == 0 {
 		next.Acknowledged = current.Acknowledged
 	}
-	if reflect.DeepEqual(next, current) && p.Value.Ended == "" {
-		return false, nil
+	same := reflect.DeepEqual(next, current)
+	if same && p.Value.Ended == "" {
+		return nil
 	}
 	next, err = current.Edit(next, author, o.Live)
-	p.Value = PlanData{Plan: next}
-	return true, err
+	p.Value, sub.PlanChanged, sub.Reopened = PlanData{Plan: next}, true, same
+	return err
 }
 
 // Acknowledge records that an operator accepts lint warnings of a cutover.

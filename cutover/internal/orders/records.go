@@ -16,18 +16,19 @@ import (
 
 // Records keeps the porting_state of number records in step with orders.
 type Records struct {
-	orders *docstore.Collection[OrderData]
-	table  Table
-	writer *feed.Store // nil if this edge may not write records
-	fleet  Fleet
-	now    func() time.Time
-	log    *docstore.Log
+	service *Service
+	orders  *docstore.Collection[OrderData]
+	table   Table
+	writer  *feed.Store // nil if this edge may not write records
+	fleet   Fleet
+	now     func() time.Time
+	log     *docstore.Log
 }
 
 // Records returns the Records for the service's orders. writer is nil on an edge without
 // redis.writer.
 func (s *Service) Records(writer *feed.Store, fleet Fleet) *Records {
-	return &Records{s.orders, s.table, writer, fleet, s.now, s.log}
+	return &Records{s, s.orders, s.table, writer, fleet, s.now, s.log}
 }
 
 // CommonState returns the porting state that the records of all numbers share, or NoPort. A new
@@ -90,25 +91,44 @@ func (r *Records) Adopt(ctx context.Context, o Order) error {
 // cutover.
 func (r *Records) Create(ctx context.Context, o *order.Order) error {
 	if r.writer == nil {
-		return Errorf(NoWriter, "this edge may not write number records; use one that has redis.writer")
+		return errNoWriter
 	}
-	fields := []string{"number_type=" + o.NumberType.String(), "routing_authority=legacy",
-		"current_serving_provider=" + string(o.LosingProvider), "customer_assignment=" + string(o.CustomerAssignment)}
-	if o.PortingState != routing.NoPort {
-		fields = append(fields, "porting_state="+o.PortingState.String())
+	records, err := r.missing(o, nil)
+	if err != nil {
+		return err
 	}
-	var rows []feed.Row
-	for _, n := range o.Numbers {
-		if _, ok := r.table.Get(n); ok {
-			continue
+	rows, err := r.rows(records)
+	if err != nil {
+		return err
+	}
+	return r.create(ctx, rows)
+}
+
+var errNoWriter = Errorf(NoWriter, "this edge may not write number records; use one that has redis.writer")
+
+// rows validates new records, and that this edge can write them.
+func (r *Records) rows(records []routing.Number) (rows []feed.Row, err error) {
+	if len(records) > 0 && r.writer == nil {
+		return nil, errNoWriter
+	}
+	for i := range records {
+		n := &records[i]
+		fields := []string{"number_type=" + n.NumberType.String(), "routing_authority=" + n.RoutingAuthority.String(), "porting_state=" + n.PortingState.String(),
+			"current_serving_provider=" + string(n.CurrentServingProvider), "customer_assignment=" + string(n.CustomerAssignment)}
+		if n.LegacyDestination != "" || n.SpeakOpsDestination != "" {
+			fields = append(fields, "legacy_destination="+string(n.LegacyDestination), "speakops_destination="+string(n.SpeakOpsDestination))
 		}
-		row, err := feed.MakeRow(n.String(), fields)
+		row, err := feed.MakeRow(n.PublicNumber.String(), fields)
 		if err != nil {
-			return err
+			return nil, Errorf(Invalid, "cannot create the record of %s: %v", n.PublicNumber, err)
 		}
 		row.Expect = feed.Absent // leave records that were created in the meantime
 		rows = append(rows, row)
 	}
+	return rows, nil
+}
+
+func (r *Records) create(ctx context.Context, rows []feed.Row) error {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -146,8 +166,15 @@ func (r *Records) writeOwed(ctx context.Context, o Order, shared func(routing.Pu
 	var refused []error
 	owed := o.Value.Owed
 	for i, path := range owed {
+		behind := o.Value.Order.Numbers
+		if i == 0 && len(path) > 2 { // a record at the end of the path must not step back
+			behind = slices.DeleteFunc(slices.Clone(behind), func(n routing.PublicNumber) bool {
+				record, _ := r.table.Get(n)
+				return record.PortingState == path[len(path)-1]
+			})
+		}
 		for step := 1; step < len(path); step++ {
-			numbers, to := o.Value.Order.Numbers, path[step]
+			numbers, to := behind, path[step]
 			if to == routing.CancelPending || to == routing.Cancelled {
 				numbers = slices.DeleteFunc(slices.Clone(numbers), shared)
 			}

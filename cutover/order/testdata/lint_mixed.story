@@ -14,4 +14,3 @@ lint ->
 	error state_not_armable at porting_state: foc_confirmed is not a state in which a cutover for port_in is armed; bring the order there first: cpr_scheduled
 	error number_unknown: the store has no record of it (2: +18005550100, +18335550101); import it, or look for a typing mistake
 	error number_type_differs at local: its record says number_type local, and the order toll_free (1: +12025550102); correct the record, or make another order for it
-	warning billing_number_left_behind at billing_number: the billing number is not in a full port (1: +12025550100); add it to the order, or say that it is no working number

@@ -33,7 +33,7 @@ func (f Office) OrdersSince(ctx context.Context, t time.Time) ([]admin.Order, er
 		views[i].PortOut = portOutView(docstore.Find(requests, all[i].ID), now)
 		views[i].CarrierOrder = linkView(docstore.Find(links, all[i].ID))
 	}
-	return views, nil
+	return views, problem(f.addNextSteps(ctx, all, views))
 }
 
 // Order implements admin.OrderDesk.
@@ -75,8 +75,12 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 			view.Details.AtCarrier = &order.CarrierLink{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, URL: l.Page}
 		}
 	}
-	view.Document, err = order.Encode(*o)
-	return view, err
+	if view.Document, err = order.Encode(*o); err != nil {
+		return view, err
+	}
+	views := []admin.Order{view}
+	err = f.addNextSteps(ctx, []orders.Order{doc}, views)
+	return views[0], problem(err)
 }
 
 // orderAfter returns an order after a change that ended with err. It first waits briefly for the
@@ -122,22 +126,42 @@ func messageView(m *order.Message) admin.OrderMessage {
 
 // Plan implements admin.OrderDesk.
 func (f Office) Plan(ctx context.Context, by admin.Person, file admin.PlanFile) (admin.Planned, error) {
-	in, err := order.ParseFile([]byte(file.Text), time.LoadLocation)
+	in, err := f.orders.ParseFile(ctx, []byte(file.Text), order.Defaults{Country: f.PlanDefaults().Country, AddCutover: file.AddCutover})
 	if err != nil {
 		return admin.Planned{}, problem(err)
 	}
-	o, p, err := f.orders.Submit(ctx, by.Name, in, file.DryRun)
+	im, err := f.records.Import(ctx, by.Name, in, orders.ImportOptions{DryRun: file.DryRun, CreateRecords: file.CreateRecords})
 	if err != nil {
 		return admin.Planned{}, problem(err)
 	}
-	planned := admin.Planned{DryRun: file.DryRun, Lint: admin.Lint{Findings: []admin.Finding{}}}
+	planned := admin.Planned{DryRun: file.DryRun, Result: planResult(&im.Submission), NewRecords: im.NewRecords, Lint: admin.Lint{Findings: []admin.Finding{}}}
 	if in.Order != nil {
-		planned.Order = new(orderView(&o.Value.Order))
+		planned.Order = new(orderView(&im.Order.Value.Order))
+		planned.Order.Next = orderStep(&im.Order.Value.Order, planned.Order)
 	}
 	if in.Cutover != nil {
-		err = f.addCutover(ctx, &planned, o, p, nil)
+		linter := *f.linter
+		linter.Table, f.linter = im.Table, &linter // f is a copy
+		err = f.addCutover(ctx, &planned, im.Order, im.Plan, nil)
 	}
 	return planned, problem(err)
+}
+
+func planResult(s *orders.Submission) string {
+	switch {
+	case s.Created:
+		return admin.PlanCreated
+	case s.Reopened && !s.OrderChanged:
+		return admin.PlanReopened
+	case s.OrderChanged || s.PlanChanged:
+		return admin.PlanUpdated
+	}
+	return admin.PlanUnchanged
+}
+
+// PlanDefaults implements admin.PlanDefaulter.
+func (f Office) PlanDefaults() admin.PlanDefaults {
+	return admin.PlanDefaults{Country: f.opts.World().Country}
 }
 
 // Tell implements admin.OrderDesk.
