@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -23,6 +24,10 @@ type settings struct {
 	Default string  `yaml:"default"`
 	Edges   []place `yaml:"edges"`
 
+	DefaultProfile string    `yaml:"default_profile"`
+	Profiles       []profile `yaml:"profiles"`
+
+	as     string // the token that --as selects
 	folder string // of the file, where relative names start
 }
 
@@ -69,7 +74,7 @@ var unknownKey = regexp.MustCompile(`field (\S+) not found in type \S+`)
 
 func (s *settings) check(name string) error {
 	seen := map[string]bool{}
-	var wrong []error
+	wrong := s.checkProfiles(name)
 	for i, e := range s.Edges {
 		switch {
 		case e.Name == "" || e.URL == "":
@@ -78,7 +83,7 @@ func (s *settings) check(name string) error {
 			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: %s is there twice; give each its own name", name, i, e.Name))
 		}
 		seen[e.Name] = true
-		if e.Token != "" && !strings.HasPrefix(e.Token, "file:") && !strings.HasPrefix(e.Token, "${") && loose(name) {
+		if exposed(e.Token, name) {
 			wrong = append(wrong, fmt.Errorf("%s: edges[%d].token: others can read this file; chmod 600 it, or write file:PATH or ${ENV}", name, i))
 		}
 	}
@@ -91,11 +96,19 @@ func (s *settings) check(name string) error {
 	return nil
 }
 
+// exposed reports whether a token is written literally in a file that others can read.
+func exposed(token, file string) bool {
+	return token != "" && !strings.HasPrefix(token, "file:") && !strings.HasPrefix(token, "${") && loose(file)
+}
+
 // loose says that a file is not its owner's alone.
 func loose(name string) bool {
 	info, err := os.Stat(name)
 	return err != nil || info.Mode().Perm()&0o077 != 0
 }
+
+// localEdge is used when no edge is configured.
+const localEdge = "http://127.0.0.1:8080"
 
 // find is the edge that is asked: by name, by address, or the default.
 func (s *settings) find(edge string) place {
@@ -104,13 +117,18 @@ func (s *settings) find(edge string) place {
 	}
 	for _, e := range s.Edges {
 		if e.Name == edge || e.URL == edge || edge == "" {
-			return e
+			return s.withIdentity(e)
 		}
 	}
 	if edge == "" {
-		edge = "http://127.0.0.1:8080"
+		return s.withIdentity(place{Name: localEdge, URL: localEdge})
 	}
-	return place{Name: edge, URL: edge}
+	if p := s.profile(edge); p.Token != "" { // --edge approver selects the profile on the default edge
+		e := s.find("")
+		e.Token = cmp.Or(s.as, p.Token)
+		return e
+	}
+	return place{Name: edge, URL: edge, Token: s.as} // the default profile's token goes only to configured edges
 }
 
 func (s *settings) path(name string) string {

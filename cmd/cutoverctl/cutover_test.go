@@ -326,10 +326,10 @@ var _ = []any{admin.OrderDesk(&fleet{}), admin.CutoverReader(&fleet{}), admin.Cu
 
 // A plan that is larger than an edge takes is refused, and no part of it sent.
 func TestALargePlanIsNotCut(t *testing.T) {
-	p := &planCmd{File: "-"}
+	p := &planInput{File: "-"}
 	large := "order: {}\n" + strings.Repeat("# a remark\n", maxPlan/10)
-	if text, err := p.text(t.Context(), &desk{streams: streams{In: strings.NewReader(large)}}); text != "" || err == nil || !strings.Contains(err.Error(), "stdin: is larger than 4 MiB") {
-		t.Fatalf("%d bytes, %v", len(text), err)
+	if items, err := p.items(t.Context(), &desk{streams: streams{In: strings.NewReader(large)}}, nil); items != nil || err == nil || !strings.Contains(err.Error(), "stdin: is larger than 4 MiB") {
+		t.Fatalf("%d items, %v", len(items), err)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 // globals are the flags of every command.
 type globals struct {
 	Edge   string        `env:"CUTOVERCTL_EDGE" placeholder:"EDGE" help:"Whom to ask: https://host:port, or a name of the configuration."`
+	As     string        `env:"CUTOVERCTL_AS" placeholder:"PROFILE" help:"Act as this profile of the configuration."`
 	Token  string        `env:"CUTOVERCTL_TOKEN" placeholder:"TOKEN" help:"Better in CUTOVERCTL_TOKEN or the configuration: a command line can be read by others."`
 	Config string        `env:"CUTOVERCTL_CONFIG" type:"path" placeholder:"FILE" help:"Which edges there are."`
 	JSON   bool          `help:"JSON, for programs."`
@@ -43,7 +44,7 @@ func (d *desk) close() {
 
 // edge is the one edge that is asked.
 func (d *desk) edge() (*client.Client, error) {
-	s, err := readSettings(d.Config)
+	s, err := d.settings()
 	if err != nil {
 		return nil, err
 	}

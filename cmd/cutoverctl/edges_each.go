@@ -26,11 +26,14 @@ type oneEdge struct {
 // Run asks every edge at once; one that gives no answer ends with exit code 3,
 // after the others have been shown.
 func (c *edgesEachCmd) Run(ctx context.Context, d *desk) error {
-	s, err := readSettings(d.Config)
+	s, err := d.settings()
 	if err != nil {
 		return err
 	}
-	places := s.Edges
+	var places []place
+	for _, e := range s.Edges {
+		places = append(places, s.withIdentity(e))
+	}
 	if d.Edge != "" || len(places) == 0 {
 		places = []place{s.find(d.Edge)}
 	}

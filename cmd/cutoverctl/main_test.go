@@ -24,7 +24,7 @@ import (
 var update = flag.Bool("update", false, "write the golden files anew")
 
 func TestMain(m *testing.M) {
-	for _, name := range []string{"CUTOVERCTL_EDGE", "CUTOVERCTL_TOKEN", "CUTOVERCTL_CONFIG", "NO_COLOR"} {
+	for _, name := range []string{"CUTOVERCTL_EDGE", "CUTOVERCTL_TOKEN", "CUTOVERCTL_AS", "CUTOVERCTL_CONFIG", "NO_COLOR"} {
 		os.Unsetenv(name)
 	}
 	os.Setenv("XDG_CONFIG_HOME", "/nonexistent")

@@ -3,10 +3,13 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/alecthomas/kong"
 
@@ -94,8 +97,10 @@ type eventJSON map[string]any
 
 // tell is a command that makes an event of its flags F.
 type tell[F any] struct {
-	Order string `arg:"" placeholder:"ORDER"`
-	Flags F      `embed:""`
+	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by the value that the event needs, if any."`
+	Flags F        `embed:""`
+	Yes   bool     `short:"y" help:"Do not ask before changing several orders."`
+	selectorFlags
 
 	about *eventCommand
 	event func(*admin.Order, *F) (eventJSON, error)
@@ -109,29 +114,67 @@ func (c *tell[F]) is(about *eventCommand) { c.about = about }
 
 // Help implements kong.HelpProvider.
 func (c *tell[F]) Help() string {
-	return fmt.Sprintf("Use it when %s.\n\nIt needs: %s.\n\nExample:\n\n    cutoverctl orders %s", c.about.when, c.about.needs, c.about.example)
+	text := fmt.Sprintf("Use it when %s.\n\nIt needs: %s.\n\n", c.about.when, c.about.needs)
+	if v, ok := any(&c.Flags).(eventValue); ok {
+		text += "After the orders, give " + v.usage() + ".\n\n"
+	}
+	return text + "Example:\n\n    cutoverctl orders " + c.about.example
+}
+
+// eventValue is implemented by the flags of events that take arguments after the order IDs.
+type eventValue interface {
+	// take stores its arguments and returns the others. selected means that there are no IDs.
+	take(args []string, selected bool) (ids []string, ok bool)
+	usage() string
+}
+
+// takeLast moves the last argument to value. It must be one of allowed, if any are given.
+func takeLast(args []string, selected bool, value *string, allowed ...string) (ids []string, ok bool) {
+	if len(args) == 0 || len(args) == 1 && !selected {
+		return nil, false
+	}
+	*value = args[len(args)-1]
+	return args[:len(args)-1], len(allowed) == 0 || slices.Contains(allowed, *value)
 }
 
 // Run implements the command.
 func (c *tell[F]) Run(ctx context.Context, d *desk) error {
+	ids, selected := c.Args, c.selector() != admin.Selector{}
+	if v, has := any(&c.Flags).(eventValue); has {
+		var ok bool
+		if ids, ok = v.take(c.Args, selected); !ok {
+			return badUsage{fmt.Errorf("after the orders, give %s; for example: cutoverctl orders %s", v.usage(), c.about.example)}
+		}
+	}
+	if selected == (len(ids) > 0) {
+		return badUsage{errors.New("give order IDs, or select orders with --all, --due, --customer or --losing, but not both")}
+	}
 	edge, err := d.edge()
 	if err != nil {
 		return err
 	}
-	o, err := edge.Order(ctx, c.Order)
+	if len(ids) != 1 {
+		return (&eventBatch{c.about.name, ids, c.selector(), c.Yes, c.encode}).run(ctx, d, edge)
+	}
+	o, err := edge.Order(ctx, ids[0])
 	if err != nil {
 		return err
 	}
-	ev, err := c.event(&o, &c.Flags)
-	if err != nil {
-		return badUsage{err}
-	}
-	text, err := json.Marshal(ev)
+	text, err := c.encode(&o)
 	if err != nil {
 		return err
 	}
-	o, err = edge.TellOrder(ctx, c.Order, text)
+	o, err = edge.TellOrder(ctx, ids[0], text)
 	return d.answered(&o, err)
+}
+
+// encode returns the event for an order.
+func (c *tell[F]) encode(o *admin.Order) (json.RawMessage, error) {
+	ev, err := c.event(o, &c.Flags)
+	if err != nil {
+		return nil, badUsage{err}
+	}
+	return json.Marshal(ev)
 }
 
 type noFlags struct{}
@@ -161,8 +204,14 @@ func letterSigned(_ *admin.Order, f *letterFlags) (eventJSON, error) {
 }
 
 type accountFlags struct {
-	State  string `arg:"" enum:"pending,validated,failed,not_started" placeholder:"STATE" help:"pending, validated, failed or not_started."`
+	State  string `kong:"-"`
 	Detail string `placeholder:"TEXT" help:"What differs."`
+}
+
+func (*accountFlags) usage() string { return "the state: pending, validated, failed or not_started" }
+
+func (f *accountFlags) take(args []string, selected bool) ([]string, bool) {
+	return takeLast(args, selected, &f.State, "pending", "validated", "failed", "not_started")
 }
 
 func accountChecked(_ *admin.Order, f *accountFlags) (eventJSON, error) {
@@ -178,9 +227,15 @@ func submitted(o *admin.Order, _ *noFlags) (eventJSON, error) {
 }
 
 type commitmentFlags struct {
-	Due     string `arg:"" placeholder:"TIME" help:"The date and time committed to, and the zone: \"2026-03-03 10:00 America/Chicago\"."`
+	Due     string `kong:"-"`
 	Until   string `placeholder:"TIME" help:"End of the window that begins then."`
 	Version string `placeholder:"NAME" help:"The carrier's name of this commitment (its times)."`
+}
+
+func (*commitmentFlags) usage() string { return "the FOC date, time and zone in quotes" }
+
+func (f *commitmentFlags) take(args []string, selected bool) ([]string, bool) {
+	return takeLast(args, selected, &f.Due)
 }
 
 func committed(o *admin.Order, f *commitmentFlags) (eventJSON, error) {
@@ -217,8 +272,14 @@ func raised(kind order.ExceptionKind) func(*admin.Order, *exceptionFlags) (event
 }
 
 type clearingFlags struct {
-	Kind string `arg:"" enum:"jeopardy,conflict" placeholder:"KIND" help:"jeopardy or conflict."`
+	Kind string `kong:"-"`
 	exceptionFlags
+}
+
+func (*clearingFlags) usage() string { return "jeopardy or conflict" }
+
+func (f *clearingFlags) take(args []string, selected bool) ([]string, bool) {
+	return takeLast(args, selected, &f.Kind, "jeopardy", "conflict")
 }
 
 func cleared(_ *admin.Order, f *clearingFlags) (eventJSON, error) {
@@ -241,8 +302,23 @@ func wanted(event string) func(*admin.Order, *askingFlags) (eventJSON, error) {
 }
 
 type activationFlags struct {
-	Numbers []string `arg:"" optional:"" placeholder:"NUMBER" help:"Which ones, also ranges; all of the order when left out."`
+	Numbers []string `kong:"-"`
 	Country string   `placeholder:"US" help:"Of numbers without a country code, by its two letters."`
+}
+
+func (*activationFlags) usage() string {
+	return "the active numbers or ranges if only some are; that takes exactly one order"
+}
+
+// take reads the arguments after the first as numbers, unless all of them look like order IDs.
+func (f *activationFlags) take(args []string, _ bool) ([]string, bool) {
+	if len(args) < 2 || !slices.ContainsFunc(args[1:], func(arg string) bool {
+		return strings.IndexFunc(arg, unicode.IsLetter) != 0 || strings.HasPrefix(arg, "tel:")
+	}) {
+		return args, true
+	}
+	f.Numbers = args[1:]
+	return args[:1], true
 }
 
 func activated(_ *admin.Order, f *activationFlags) (eventJSON, error) {
@@ -255,7 +331,13 @@ func activated(_ *admin.Order, f *activationFlags) (eventJSON, error) {
 }
 
 type stateFlags struct {
-	State string `arg:"" placeholder:"STATE" help:"A porting_state."`
+	State string `kong:"-"`
+}
+
+func (*stateFlags) usage() string { return "a porting_state" }
+
+func (f *stateFlags) take(args []string, selected bool) ([]string, bool) {
+	return takeLast(args, selected, &f.State)
 }
 
 func advanced(_ *admin.Order, f *stateFlags) (eventJSON, error) {

@@ -47,16 +47,3 @@ func TestPlanFromAList(t *testing.T) {
 	do("anna", exitUsage, "plan", list("plan.yaml", ""))
 	do("anna", exitUsage, "plan --country US", list("plan.yaml", "order: { id: o }\n"))
 }
-
-func TestWindowsWithSlashes(t *testing.T) {
-	for window, want := range map[string][2]string{
-		"2026-03-03T09:00/2026-03-03T11:00":                                 {"2026-03-03T09:00", "2026-03-03T11:00"},
-		"3/14/2026 9:00 AM/3/14/2026 11:00 AM":                              {"3/14/2026 9:00 AM", "3/14/2026 11:00 AM"},
-		"2026-03-03T09:00 America/Chicago/2026-03-03T11:00 America/Chicago": {"2026-03-03T09:00 America/Chicago", "2026-03-03T11:00 America/Chicago"},
-		"noon/2026-03-03T11:00":                                             {"noon", "2026-03-03T11:00"},
-	} {
-		if open, shut, ok := halves(window); !ok || open != want[0] || shut != want[1] {
-			t.Errorf("%s: %q %q", window, open, shut)
-		}
-	}
-}

@@ -15,7 +15,7 @@ type asker func(context.Context, *testcall.Report)
 
 // asker is nil where nobody has given a token.
 func (d *desk) asker() (asker, error) {
-	s, err := readSettings(d.Config)
+	s, err := d.settings()
 	if err != nil {
 		return nil, err
 	}

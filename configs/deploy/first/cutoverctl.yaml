@@ -1,6 +1,8 @@
 # export CUTOVERCTL_CONFIG={{.Dir}}/cutoverctl.yaml
-# Two people take a cutover through: --edge approver speaks for the second one.
-default: operator
+# A cutover needs two people. The second one adds --as approver.
 edges:
-  - { name: operator, url: "http://{{.Admin}}", token: "file:operator.token" }
-  - { name: approver, url: "http://{{.Admin}}", token: "file:approver.token" }
+  - { name: local, url: "http://{{.Admin}}" }
+default_profile: operator
+profiles:
+  - { name: operator, token: "file:operator.token" }
+  - { name: approver, token: "file:approver.token" }
