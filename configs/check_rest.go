@@ -116,6 +116,10 @@ func (c *checker) timing() {
 	c.positive("cutover.settle_grace", e.Cutover.SettleGrace)
 	c.shorter("cutover.guard", "cutover.lead", e.Cutover.Guard, e.Cutover.Lead, "no edge could acknowledge in time")
 	c.enum("cutover.init", e.Cutover.Init, "explicit", "auto")
+	c.enum("cutover.preflight", e.Cutover.Preflight, "page", "hold")
+	for i, name := range e.Cutover.AcceptedWarnings { // those that describe a site, not one port
+		c.enum(fmt.Sprintf("cutover.accepted_warnings[%d]", i), name, "no_replica", "no_rollback_plan", "no_way_back", "checklist_open", "foc_on_weekend", "window_long", "destination_missing")
+	}
 	c.testTrunk()
 	c.testCarrier()
 	for i, w := range e.Cutover.Webhooks {

@@ -22,7 +22,7 @@ func Default() *Edge {
 		Clock:   Clock{MaxError: 250 * time.Millisecond, SampleEvery: time.Second, MaxHeld: 5000},
 		Cutover: Cutover{
 			Lead: 3 * time.Second, Guard: time.Second, Init: "explicit",
-			PrepareTimeout: 5 * time.Second, SettleGrace: 24 * time.Hour, RequireSecondPerson: true,
+			PrepareTimeout: 5 * time.Second, SettleGrace: 24 * time.Hour, RequireSecondPerson: true, Preflight: "page",
 		},
 		Carriers: Carriers{Poll: 5 * time.Minute},
 		Limits: Limits{

@@ -228,6 +228,9 @@ cutover:
   init: explicit                      # auto: begin a chain on a Redis that never had one
   settle_grace: 24h                   # after a port, until number records are read again and the timeline goes
   require_second_person: true         # approvals are somebody else's
+  preflight: page                     # if the new side is down a minute before a flip: page, or hold (which also pages)
+  accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,
+                                      # checklist_open, foc_on_weekend, window_long, destination_missing
   # test_trunk: qa                    # as which a rehearsal places one call to each side; default: it places none
   # By which a plan's watch.by_carrier has test numbers called from outside. callers are numbers of that account, which it lets
   # calls show; username and password are left out where the carrier knows this host by its address.

@@ -43,6 +43,8 @@ type Cutover struct {
 	TestCarrier         *TestCarrier  `yaml:"test_carrier"` // nil: the watch calls the new side straight alone
 	SettleGrace         time.Duration `yaml:"settle_grace"`
 	RequireSecondPerson bool          `yaml:"require_second_person"`
+	Preflight           string        `yaml:"preflight"`         // page, hold
+	AcceptedWarnings    []string      `yaml:"accepted_warnings"` // lint warnings that no cutover has to accept
 	Webhooks            []Webhook     `yaml:"webhooks"`
 }
 

@@ -13,18 +13,22 @@ import (
 // acting is what every command that changes a timeline has in common: it shows
 // what would change, asks, and asks the edge for exactly that.
 type acting struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
-	Reason  string `placeholder:"REASON" help:"For the journal."`
-	Yes     bool   `short:"y" help:"Do not ask."`
+	targets
+	Reason string `placeholder:"REASON" help:"For the journal."`
+	Yes    bool   `short:"y" help:"Do not ask."`
 }
 
 // run carries an action out; at is that of a move.
 func (c *acting) run(ctx context.Context, d *desk, action, at string) error {
+	id, single := c.single()
+	if !single {
+		return c.runBatch(ctx, d, action, at)
+	}
 	edge, err := d.edge()
 	if err != nil {
 		return err
 	}
-	p, err := c.propose(ctx, d, edge, action, at)
+	p, err := c.propose(ctx, d, edge, id, action, at)
 	if err != nil {
 		return err
 	}
@@ -35,9 +39,9 @@ func (c *acting) run(ctx context.Context, d *desk, action, at string) error {
 	as := admin.Acting{Digest: p.Digest, Reason: c.Reason}
 	var x admin.Changed
 	if action == "move" {
-		x, err = edge.Move(ctx, c.Cutover, admin.Moving{Acting: as, At: at})
+		x, err = edge.Move(ctx, id, admin.Moving{Acting: as, At: at})
 	} else {
-		x, err = edge.Act(ctx, c.Cutover, action, as)
+		x, err = edge.Act(ctx, id, action, as)
 	}
 	if err != nil {
 		return err
@@ -51,9 +55,13 @@ func (c *acting) run(ctx context.Context, d *desk, action, at string) error {
 	return nil
 }
 
+func (c *acting) runBatch(ctx context.Context, d *desk, action, at string) error {
+	return d.runBatch(ctx, c.query(action, at), requestFlags{Reason: c.Reason, Yes: c.Yes})
+}
+
 // propose shows what would change, on the side of the screen that is no output.
-func (c *acting) propose(ctx context.Context, d *desk, edge *client.Client, action, at string) (admin.Proposal, error) {
-	p, err := edge.Proposal(ctx, c.Cutover, action, at)
+func (c *acting) propose(ctx context.Context, d *desk, edge *client.Client, id, action, at string) (admin.Proposal, error) {
+	p, err := edge.Proposal(ctx, id, action, at)
 	if err != nil {
 		return p, err
 	}

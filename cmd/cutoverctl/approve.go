@@ -2,24 +2,33 @@ package main
 
 import (
 	"context"
+	"errors"
 
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
 type approveCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
-	Action  string `enum:"arm,rollback" default:"arm" help:"What to approve: arm or rollback (${default})."`
-	Digest  string `placeholder:"DIGEST" help:"Only if the proposal still has this digest, as somebody sent it to you."`
-	Yes     bool   `short:"y" help:"Do not ask."`
+	targets
+	Action string `enum:"arm,rollback" default:"arm" help:"What to approve: arm or rollback (${default})."`
+	Digest string `placeholder:"DIGEST" help:"Only if the proposal still has this digest, which the operator sent you."`
+	Yes    bool   `short:"y" help:"Do not ask."`
 }
 
 // Run shows the proposal, asks, and approves what was shown.
 func (c *approveCmd) Run(ctx context.Context, d *desk) error {
+	id, single := c.single()
+	switch {
+	case !single && c.Digest != "":
+		return badUsage{errors.New("--digest applies to one cutover")}
+	case !single:
+		action := map[string]string{"arm": "approve", "rollback": "approve_rollback"}[c.Action]
+		return d.runBatch(ctx, c.query(action, ""), requestFlags{Yes: c.Yes})
+	}
 	edge, err := d.edge()
 	if err != nil {
 		return err
 	}
-	p, err := edge.Proposal(ctx, c.Cutover, c.Action, "")
+	p, err := edge.Proposal(ctx, id, c.Action, "")
 	if err != nil {
 		return err
 	}
@@ -33,7 +42,7 @@ func (c *approveCmd) Run(ctx context.Context, d *desk) error {
 	if err := d.sure(c.Yes, "Approve exactly this?"); err != nil {
 		return err
 	}
-	x, err := edge.Approve(ctx, c.Cutover, admin.Approving{Action: c.Action, Digest: p.Digest})
+	x, err := edge.Approve(ctx, id, admin.Approving{Action: c.Action, Digest: p.Digest})
 	if err != nil {
 		return err
 	}

@@ -75,7 +75,7 @@ func (c *cutoversShowCmd) Run(ctx context.Context, d *desk) error {
 	return d.show(list, func(p *paper) {
 		var rows [][]any
 		for _, x := range list.Cutovers {
-			rows = append(rows, []any{x.Cutover, x.Order, shadedPhase(x.Phase), x.Count, x.Holder, x.Mode, order.InZone(flipAt(&x), locationOf(x.Zone)), waiting(x.Pending)})
+			rows = append(rows, []any{x.Cutover, x.Order, phaseOf(&x), x.Count, x.Holder, x.Mode, order.InZone(flipAt(&x), locationOf(x.Zone)), waiting(x.Pending)})
 		}
 		p.table([]string{"CUTOVER", "ORDER", "PHASE", "NUMBERS", "HOLDER", "MODE", "FLIP", "WAITS FOR"}, rows)
 		p.nextPage(list.Paging)
@@ -94,6 +94,17 @@ func waiting(p *admin.Pending) string {
 		return ""
 	}
 	return strings.Join(p.Waiting, " ")
+}
+
+// phaseOf returns the phase of a cutover, and what it waits for.
+func phaseOf(x *admin.Cutover) cell {
+	switch {
+	case x.Held != nil:
+		return cell{x.Phase + " (held)", wary}
+	case x.Requested != "":
+		return cell{x.Phase + " (needs approval)", wary}
+	}
+	return shadedPhase(x.Phase)
 }
 
 func shadedPhase(phase string) cell {
@@ -124,7 +135,7 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	if x.Revision != nil {
 		revision = drawRevision(x.Revision)
 	}
-	p.pairs("cutover", cell{x.Cutover, bold}, "order", x.Order, "phase", shadedPhase(x.Phase), "numbers", count(x.Count, "number"),
+	p.pairs("cutover", cell{x.Cutover, bold}, "order", x.Order, "phase", phaseOf(x), "numbers", count(x.Count, "number"),
 		"purpose", x.Purpose, "mode", x.Mode, "window", instant(x.Open)+" to "+instant(x.Close), "flip", at,
 		"holder now", cell{x.Holder, bold}, "plan", "edit "+drawCount(x.Plan)+", by "+orElse(x.Author, "nobody"), "revision", revision)
 	for _, s := range x.Steps {
@@ -132,6 +143,12 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	}
 	if w := x.Pending; w != nil {
 		p.line("%s", p.in(wary, "pending "+drawRevision(&w.RevisionRef)+" by "+w.Proposer+", until "+instant(w.Deadline)+", waits for "+strings.Join(w.Waiting, " ")))
+	}
+	if h := x.Held; h != nil {
+		p.line("%s", p.in(wary, strings.TrimSuffix("held by "+h.By+" since "+instant(h.Since)+": "+h.Reason, ": ")))
+	}
+	if x.Requested != "" {
+		p.line("%s", p.in(wary, "waiting for approval, requested by "+x.Requested))
 	}
 	for _, a := range x.Approvals {
 		if a.Void != "" {

@@ -113,13 +113,19 @@ func terminal(w any) bool {
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
+// interactive reports whether an operator can answer a question.
+func (d *desk) interactive() bool {
+	_, isFile := d.In.(*os.File)
+	return !isFile || terminal(d.In)
+}
+
 // sure asks before something that cannot be taken back; yes answers for the
 // person. Without a person to ask, the answer is no.
 func (d *desk) sure(yes bool, question string) error {
 	if yes {
 		return nil
 	}
-	if f, ok := d.In.(*os.File); ok && !term.IsTerminal(int(f.Fd())) {
+	if !d.interactive() {
 		return badUsage{fmt.Errorf("%s Nobody is here to answer; add --yes to mean it", question)}
 	}
 	fmt.Fprintf(d.Err, "%s [y/N] ", question)

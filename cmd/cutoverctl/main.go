@@ -56,29 +56,34 @@ type commands struct {
 	Testcall testcallCmd `cmd:"" help:"Place a call as a trunk would, and hear how it goes: decision, delays, both directions' sound."`
 	Reload   reloadCmd   `cmd:"" help:"Let the edge read its configuration again."`
 
-	Portable  portableCmd  `cmd:"" group:"Cutovers" help:"Ask the carriers whether numbers can be taken over, before there is an order."`
-	Carriers  carriersCmd  `cmd:"" group:"Cutovers" help:"Verify the configured carrier accounts."`
-	Customers customersCmd `cmd:"" group:"Cutovers" help:"Manage the customer records that port-out requests are compared with."`
-	Plan      planCmd      `cmd:"" group:"Cutovers" help:"Hand in a port order, a cutover for it, or both, and lint them."`
-	Orders    ordersCmd    `cmd:"" group:"Cutovers" help:"Port orders, and what the world says of them."`
-	Cutovers  cutoversCmd  `cmd:"" group:"Cutovers" help:"Every cutover, or one in full; delete."`
-	Replay    replayCmd    `cmd:"" group:"Cutovers" help:"Which calls of last week a plan, or another configuration, would send elsewhere."`
-	Evidence  evidenceCmd  `cmd:"" group:"Cutovers" help:"By which networks calls come, and which still take the old way."`
-	Lint      lintCmd      `cmd:"" group:"Cutovers" help:"What should be put right before a cutover is armed."`
-	Rehearse  rehearseCmd  `cmd:"" group:"Cutovers" help:"Play a cutover through: every edge, every number, a test call per side."`
-	Approve   approveCmd   `cmd:"" group:"Cutovers" help:"Approve what somebody else has planned."`
-	Arm       armCmd       `cmd:"" group:"Cutovers" help:"Let a cutover flip by itself; wants another person's approval."`
-	Move      moveCmd      `cmd:"" group:"Cutovers" help:"Flip at another instant."`
-	Cancel    cancelCmd    `cmd:"" group:"Cutovers" help:"Take a cutover off the schedule."`
-	Activate  activateCmd  `cmd:"" group:"Cutovers" help:"Have the carrier activate the numbers; the cutover flips when it has."`
-	Flip      flipCmd      `cmd:"" group:"Cutovers" help:"Flip now: as soon as every edge can know."`
-	Rollback  rollbackCmd  `cmd:"" group:"Cutovers" help:"Give the numbers back; wants another person's approval."`
-	Store     storeCmd     `cmd:"" group:"Cutovers" help:"The shared chain of revisions: status, init."`
-	Journal   journalCmd   `cmd:"" group:"Cutovers" help:"Every step of every cutover; verify."`
-	Notes     notesCmd     `cmd:"" group:"Cutovers" help:"Write a note about a cutover into the journal, or read them."`
-	Links     linksCmd     `cmd:"" group:"Cutovers" help:"Links by which people look at one cutover without a token."`
-	Backup    backupCmd    `cmd:"" group:"Cutovers" help:"Write numbers, orders, cutovers and the journal to one file."`
-	Restore   restoreCmd   `cmd:"" group:"Cutovers" help:"Bring back from a backup what Redis and the edges have lost."`
+	Portable   portableCmd   `cmd:"" group:"Cutovers" help:"Ask the carriers whether numbers can be taken over, before there is an order."`
+	Carriers   carriersCmd   `cmd:"" group:"Cutovers" help:"Verify the configured carrier accounts."`
+	Customers  customersCmd  `cmd:"" group:"Cutovers" help:"Manage the customer records that port-out requests are compared with."`
+	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Hand in a port order, a cutover for it, or both, and lint them."`
+	Orders     ordersCmd     `cmd:"" group:"Cutovers" help:"Port orders, and what the world says of them."`
+	Cutovers   cutoversCmd   `cmd:"" group:"Cutovers" help:"Every cutover, or one in full; delete."`
+	Replay     replayCmd     `cmd:"" group:"Cutovers" help:"Which calls of last week a plan, or another configuration, would send elsewhere."`
+	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"By which networks calls come, and which still take the old way."`
+	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"What should be put right before a cutover is armed."`
+	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
+	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
+	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, and request the approval that arms them."`
+	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve cutovers planned by another operator. If approval was requested, this also arms them."`
+	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers, so that they flip as planned."`
+	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Move armed cutovers to another time within their window."`
+	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Give cutovers a new time and window, and request their approval again."`
+	Hold       holdCmd       `cmd:"" group:"Cutovers" help:"Postpone the flips of armed cutovers. Approvals stay valid."`
+	Resume     resumeCmd     `cmd:"" group:"Cutovers" help:"Resume held cutovers; by default all of them."`
+	Cancel     cancelCmd     `cmd:"" group:"Cutovers" help:"Cancel armed cutovers."`
+	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Have the carrier activate the numbers; the cutover flips when it has."`
+	Flip       flipCmd       `cmd:"" group:"Cutovers" help:"Flip armed cutovers now."`
+	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Return calls to the old side. Requires an approval."`
+	Store      storeCmd      `cmd:"" group:"Cutovers" help:"The shared chain of revisions: status, init."`
+	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"Every step of every cutover; verify."`
+	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Write a note about a cutover into the journal, or read them."`
+	Links      linksCmd      `cmd:"" group:"Cutovers" help:"Links by which people look at one cutover without a token."`
+	Backup     backupCmd     `cmd:"" group:"Cutovers" help:"Write numbers, orders, cutovers and the journal to one file."`
+	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Bring back from a backup what Redis and the edges have lost."`
 
 	Manual     manualCmd                 `cmd:"" help:"Print a page of the manual, or list the pages."`
 	Completion kongcompletion.Completion `cmd:"" help:"Tab completion for bash, zsh and fish."`

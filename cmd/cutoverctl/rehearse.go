@@ -8,17 +8,21 @@ import (
 )
 
 type rehearseCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
+	targets
 }
 
 // Run plays a cutover through; one that fails ends with exit code 1.
 func (c *rehearseCmd) Run(ctx context.Context, d *desk) error {
+	id, single := c.single()
+	if !single {
+		return d.runBatch(ctx, c.query("rehearse", ""), requestFlags{Yes: true})
+	}
 	d.Within = max(d.Within, 2*time.Minute)
 	edge, err := d.edge()
 	if err != nil {
 		return err
 	}
-	r, err := edge.Rehearse(ctx, c.Cutover)
+	r, err := edge.Rehearse(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -26,7 +30,7 @@ func (c *rehearseCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	if r.Passed {
-		d.leadOn(ctx, edge, "rehearse", c.Cutover)
+		d.leadOn(ctx, edge, "rehearse", id)
 		return nil
 	}
 	return silent(exitFailed)

@@ -28,6 +28,10 @@ func (o *Order) Check() error {
 func (o *Order) check(r report) {
 	name(r, "id", string(o.ID))
 	word(r, "kind", o.Kind)
+	if o.Kind == Switch {
+		o.checkSwitch(r)
+		return
+	}
 	word(r, "scope", o.Scope)
 	party(r, "losing_provider", string(o.LosingProvider))
 	party(r, "gaining_provider", string(o.GainingProvider))

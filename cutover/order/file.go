@@ -93,6 +93,9 @@ func (rs *Records) check(r report, o *Order) {
 // untold are the keys a file must not have: a state is not claimed.
 func (d *decoder) untold(o *Order) {
 	r := d.report.under("order")
+	if o.Kind == Switch {
+		r.add("kind", "a switch has no order file", "use the switch command")
+	}
 	for key, given := range map[string]bool{
 		"porting_state": o.PortingState != 0, "previous": o.Previous != 0, "live": o.Live != nil, "cancel": o.Cancel != nil,
 		"activated": !o.Activated.IsZero(), "waiting": o.Waiting != nil, "revision": o.Revision != 0, "exceptions": o.Exceptions != nil,

@@ -17,6 +17,8 @@ type Finding struct {
 	Do       string                 `json:"do"`
 	Count    int                    `json:"count,omitempty"`   // numbers concerned
 	Numbers  []routing.PublicNumber `json:"numbers,omitempty"` // the first of them
+
+	AcceptedBySite bool `json:"accepted_by_site,omitempty"` // cutover.accepted_warnings lists it
 }
 
 // String is one line for a terminal.
@@ -54,7 +56,7 @@ func (r Report) Blocking(acks []Ack) []Finding {
 	var left []Finding
 	for _, f := range r.Findings {
 		named := func(a Ack) bool { return a.Warning == f.Name }
-		if f.Severity == Error || !slices.ContainsFunc(acks, named) {
+		if f.Severity == Error || !f.AcceptedBySite && !slices.ContainsFunc(acks, named) {
 			left = append(left, f)
 		}
 	}
@@ -144,7 +146,7 @@ var catalogue = []Known{
 	{"edge_not_ready", Error, "a member says that it is not ready"},
 	{"edge_clock_wide", Error, "a member's clock is too uncertain"},
 	{"edge_table_old", Error, "a member's table may lack what the store holds"},
-	{"edge_too_old", Error, "a member's release ignores the destinations of these numbers"},
+	{"edge_too_old", Error, "a member's release ignores the destinations of these numbers, or cannot read a switch"},
 	{"guard_small", Error, "the fleet's guard does not cover the clocks"},
 }
 

@@ -34,6 +34,8 @@ type Facts struct {
 
 	Binding *Binding // as the gaining carrier reports it; nil if it does not
 
+	AcceptedWarnings []string // for every cutover of the site
+
 	Edges []EdgeFacts
 	Store StoreFacts
 }
@@ -70,9 +72,11 @@ type StoreFacts struct {
 func Lint(o *Order, p *Plan, f *Facts) Report {
 	l := &linter{o: o, p: p, f: f, at: map[string]int{}, taken: map[way]routing.PublicNumber{}}
 	l.form()
-	l.papers()
 	l.times()
-	l.commitment()
+	if o.Kind != Switch {
+		l.papers()
+		l.commitment()
+	}
 	l.carrierWindow()
 	l.binding()
 	l.billing()
@@ -83,6 +87,9 @@ func Lint(o *Order, p *Plan, f *Facts) Report {
 	l.watch()
 	l.fleet()
 	l.edges()
+	for i := range l.found {
+		l.found[i].AcceptedBySite = l.found[i].Severity == Warning && slices.Contains(f.AcceptedWarnings, l.found[i].Name)
+	}
 	slices.SortStableFunc(l.found, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.Severity, b.Severity), cmp.Compare(rank(a.Name), rank(b.Name)))
 	})

@@ -32,7 +32,7 @@ func (l *linter) take(n routing.PublicNumber, r *routing.Number) {
 // ways looks at every route the numbers take, on every edge.
 func (l *linter) ways() {
 	p := l.p
-	if p.Rollback.When == "" || p.Rollback.By == "" {
+	if (p.Rollback.When == "" || p.Rollback.By == "") && !p.Purpose.Switches() {
 		l.say("no_rollback_plan", "rollback", "write rollback: { when, by, within }", "nobody has said what must be seen to go back, and who decides")
 	}
 	rescuesChecked, healthChecked := map[*routing.Route]bool{}, map[*routing.Route]bool{}
@@ -74,7 +74,7 @@ func (l *linter) legacy(route *routing.Route) {
 	switch p := l.p; {
 	case p.Purpose == Return && l.o.PortingState.ComesToUs():
 		l.say("legacy_target_unsafe", string(route.ID), do, "pstn_same_tn dials the number itself, which still comes to us in state %s", l.o.PortingState)
-	case p.Purpose == Return:
+	case p.Purpose == Return, p.Purpose.Switches(): // the rehearsal refuses a switch that would loop
 	case p.Rollback.Within > 0 || p.Rollback.Auto != nil || p.Rescue.FallbackAfterCut:
 		l.say("legacy_target_unsafe", string(route.ID), do+", or plan without a way back", "the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us")
 	default:
@@ -153,6 +153,9 @@ func (l *linter) edge(e *EdgeFacts) {
 	}
 	if e.IgnoresDestinations && l.hasDestination {
 		l.say("edge_too_old", where, "upgrade it before arming", "its release ignores legacy_destination and speakops_destination, so it would dial the public number")
+	}
+	if e.IgnoresDestinations && l.o.Kind == Switch { // both came with the same release
+		l.say("edge_too_old", where, "upgrade it first", "its release cannot read a switch")
 	}
 	if e.Error > l.f.MaxError {
 		l.say("edge_clock_wide", where, "look at its clock samples and the way to the store", "its clock may be wrong by %s, and %s is allowed", e.Error, l.f.MaxError)

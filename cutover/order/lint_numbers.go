@@ -40,7 +40,7 @@ func (l *linter) numbers() {
 			}
 		}
 	}
-	if len(carriers) > 1 {
+	if len(carriers) > 1 && l.o.Kind != Switch {
 		ids := make([]routing.CarrierID, 0, len(carriers))
 		for id := range carriers {
 			ids = append(ids, id)
@@ -60,7 +60,11 @@ func (l *linter) record(n routing.PublicNumber) (routing.Number, bool) {
 func (l *linter) others(n routing.PublicNumber) {
 	if l.f.InCutover != nil {
 		if id, ok := l.f.InCutover(n); ok && id != l.p.ID {
-			l.each(n, "number_in_cutover", string(id), "settle or cancel that cutover first", "already in live cutover %s", id)
+			do := "settle or cancel that cutover first"
+			if l.o.Kind == Switch {
+				do = fmt.Sprintf("cancel that cutover or roll it back instead: cutoverctl cutovers %s", id)
+			}
+			l.each(n, "number_in_cutover", string(id), do, "already in live cutover %s", id)
 		}
 	}
 	if l.f.InOrder != nil {
@@ -72,6 +76,9 @@ func (l *linter) others(n routing.PublicNumber) {
 
 // leaves says how a number comes out of another order.
 func (l *linter) leaves(id ID) string {
+	if l.o.Kind == Switch {
+		return fmt.Sprintf("move it with the cutover of that order: cutoverctl orders show %s", id)
+	}
 	if l.f.Order != nil {
 		if o := l.f.Order(id); o != nil && o.finished() && o.emergencyOpen() {
 			return fmt.Sprintf(`settle that order, which waits for its 911 address alone: cutoverctl orders service %s e911 confirmed, or e911 waived --detail "WHY"`, id)
@@ -83,7 +90,7 @@ func (l *linter) leaves(id ID) string {
 // claims is what a record says of kind, state and holder.
 func (l *linter) claims(n routing.PublicNumber, r *routing.Number) {
 	o := l.o
-	if r.NumberType != o.NumberType {
+	if r.NumberType != o.NumberType && o.Kind != Switch {
 		kind := r.NumberType.String()
 		if kind == "" {
 			kind = "(unknown)"
@@ -94,7 +101,7 @@ func (l *linter) claims(n routing.PublicNumber, r *routing.Number) {
 		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "settle what moved it, or plan from where it is",
 			"its record says routing_authority %s, and the first step begins with %s", r.RoutingAuthority, first)
 	}
-	if r.PortingState != o.PortingState {
+	if r.PortingState != o.PortingState && o.Kind != Switch {
 		l.each(n, "state_contradicts", orNone(r.PortingState), "wait until the state is written, or find out which other order moves it",
 			"its record says porting_state %s, and the order %s", orNone(r.PortingState), orNone(o.PortingState))
 	}

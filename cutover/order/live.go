@@ -58,8 +58,10 @@ func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 		return fmt.Sprintf("cutover %s is %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
 	case again && o.Live.Cutover != id:
 		return fmt.Sprintf("the numbers are still in cutover %s; the next step is one of its own, until it is settled", o.Live.Cutover)
-	case (p == Depart) != (o.Kind == PortOut):
+	case (p == Depart) != (o.Kind == PortOut), p.Switches() != (o.Kind == Switch):
 		return fmt.Sprintf("a cutover for %s does not fit an order of kind %s", p, o.Kind)
+	case o.Kind == Switch:
+		return ""
 	case !slices.Contains(o.armStates(p, again), o.PortingState):
 		return fmt.Sprintf("state %s is not one to arm a %s in; what is: %s", orNone(o.PortingState), p, list(spellings(o.armStates(p, again))))
 	case p == Return || again:

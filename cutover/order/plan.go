@@ -58,7 +58,7 @@ type Ack struct {
 
 // From is who holds the numbers before the flip.
 func (p *Purpose) From() routing.RoutingAuthority {
-	if *p == Arrive {
+	if *p == Arrive || *p == SwitchToSpeakOps {
 		return routing.Legacy
 	}
 	return routing.SpeakOps
@@ -67,9 +67,9 @@ func (p *Purpose) From() routing.RoutingAuthority {
 // To is who holds them afterwards.
 func (p *Purpose) To() routing.RoutingAuthority {
 	switch *p {
-	case Arrive:
+	case Arrive, SwitchToSpeakOps:
 		return routing.SpeakOps
-	case Return:
+	case Return, SwitchToLegacy:
 		return routing.Legacy
 	}
 	return routing.AuthorityNone
@@ -82,6 +82,8 @@ func (p *Plan) Turns() []routing.Turn {
 	switch {
 	case p.Mode == Scheduled:
 		return []routing.Turn{{At: p.At.UTC, Authority: p.Purpose.To()}}
+	case p.Mode == Immediate:
+		return []routing.Turn{{Authority: p.Purpose.To()}} // the fleet picks the time
 	case p.OnClose == FlipOnClose:
 		return []routing.Turn{{At: p.WindowClose.UTC, Authority: p.Purpose.To()}}
 	}

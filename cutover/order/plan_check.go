@@ -98,6 +98,10 @@ func (p *Plan) checkMode(r report) {
 		if p.OnClose != "" {
 			r.add("on_close", "means nothing in mode scheduled", "remove it: the flip has its instant")
 		}
+	case Immediate:
+		if !p.Purpose.Switches() {
+			r.add("mode", "immediate is only for switches", "write scheduled, manual or on_evidence")
+		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {
 			r.addf("at", "remove it, or write mode: scheduled", "mode %s has no fixed instant", p.Mode)

@@ -46,6 +46,9 @@ type stepping struct {
 }
 
 func (s *stepping) take(ev Event) string {
+	if s.o.Kind == Switch {
+		return s.fleet(ev) // it is no port, so no carrier has a say
+	}
 	switch ev := ev.(type) {
 	case Advanced:
 		return s.advance(ev.To)

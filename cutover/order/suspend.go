@@ -140,7 +140,7 @@ func (s *stepping) disarm() {
 func (s *stepping) broken() string {
 	o := &s.o
 	switch {
-	case o.Live.Before != nil || o.Live.Purpose == Return:
+	case o.Live.Before != nil || o.Live.Purpose == Return || o.Kind == Switch:
 		return "" // after activation papers stop nothing
 	case len(o.Exceptions) > 0:
 		return fmt.Sprintf("%s: %s", o.Exceptions[0].Kind, o.Exceptions[0].Reason)

@@ -1,6 +1,9 @@
 package order
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // The vocabulary. Each list of words is a type of its own; the decoder refuses
 // a word that its list does not have.
@@ -38,6 +41,7 @@ type (
 const (
 	PortIn  Kind = "port_in"
 	PortOut Kind = "port_out"
+	Switch  Kind = "switch" // no port: only routing_authority changes
 
 	Full    Scope = "full"
 	Partial Scope = "partial"
@@ -46,9 +50,13 @@ const (
 	Return Purpose = "snapback" // speakops, then legacy
 	Depart Purpose = "port_out" // speakops, then nobody
 
+	SwitchToSpeakOps Purpose = "switch_to_speakops"
+	SwitchToLegacy   Purpose = "switch_to_legacy"
+
 	Scheduled  Mode = "scheduled"   // at an instant fixed when armed
 	Manual     Mode = "manual"      // when an operator says so
 	OnEvidence Mode = "on_evidence" // when an accepted signal says so
+	Immediate  Mode = "immediate"   // as soon as it is armed; switches only
 
 	FlipOnClose OnClose = "flip"
 	PageOnClose OnClose = "page"
@@ -90,10 +98,12 @@ const (
 	NativeIngress   SignalKind = "native_ingress"   // a call for the number that nobody forwarded
 )
 
-func (Kind) words() []string          { return []string{"port_in", "port_out"} }
-func (Scope) words() []string         { return []string{"full", "partial"} }
-func (Purpose) words() []string       { return []string{"port_in", "snapback", "port_out"} }
-func (Mode) words() []string          { return []string{"scheduled", "manual", "on_evidence"} }
+func (Kind) words() []string  { return []string{"port_in", "port_out", "switch"} }
+func (Scope) words() []string { return []string{"full", "partial"} }
+func (Purpose) words() []string {
+	return []string{"port_in", "snapback", "port_out", "switch_to_speakops", "switch_to_legacy"}
+}
+func (Mode) words() []string          { return []string{"scheduled", "manual", "on_evidence", "immediate"} }
 func (OnClose) words() []string       { return []string{"flip", "page"} }
 func (ExceptionKind) words() []string { return []string{"rejected", "jeopardy", "conflict"} }
 func (Side) words() []string          { return []string{"losing", "gaining"} }
@@ -123,4 +133,8 @@ func known(w worded, s string) bool {
 	return false
 }
 
-func oneOf(w worded) string { return "write one of " + strings.Join(w.words(), ", ") }
+// oneOf suggests the words that a file may use, which those of a switch are not.
+func oneOf(w worded) string {
+	ofSwitch := func(word string) bool { return strings.HasPrefix(word, string(Switch)) || word == string(Immediate) }
+	return "write one of " + strings.Join(slices.DeleteFunc(w.words(), ofSwitch), ", ")
+}

@@ -21,8 +21,8 @@ type Cutover struct {
 	Cutover   string       `json:"cutover" example:"c-7"`
 	Order     string       `json:"order"`
 	Count     int          `json:"count" doc:"Numbers that change hands."`
-	Purpose   string       `json:"purpose" enum:"port_in,snapback,port_out"`
-	Mode      string       `json:"mode" enum:"scheduled,manual,on_evidence"`
+	Purpose   string       `json:"purpose" enum:"port_in,snapback,port_out,switch_to_speakops,switch_to_legacy"`
+	Mode      string       `json:"mode" enum:"scheduled,manual,on_evidence,immediate"`
 	Phase     string       `json:"phase" enum:"planned,arming,armed,cancelling,cancelled,flipped,rolled_back,settled"`
 	Open      time.Time    `json:"window_open"`
 	Close     time.Time    `json:"window_close"`
@@ -41,6 +41,8 @@ type Cutover struct {
 	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"The last rehearsal that passed, of the plan as it is."`
 	Watch     *Watch       `json:"watch,omitempty" doc:"How the new side does since the flip, for as long as the plan has it watched."`
 	Next      []Next       `json:"next,omitempty" doc:"The commands that lead on from here, the usual one first."`
+	Held      *Hold        `json:"held,omitempty" doc:"It is armed, but does not flip until it is resumed."`
+	Requested string       `json:"requested_by,omitempty" doc:"The operator who is waiting for an approval, which then arms it."`
 }
 
 // Next is a command that leads on from where a cutover is.

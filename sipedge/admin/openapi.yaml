@@ -128,6 +128,158 @@ components:
         - action
         - digest
       type: object
+    Batch:
+      additionalProperties: false
+      properties:
+        accept_warnings:
+          description: Why the warnings that the items name are accepted.
+          maxLength: 256
+          type: string
+        action:
+          description: request lints and rehearses, and lets the approval arm the cutover; without the two-person rule it arms it.
+          enum:
+            - rehearse
+            - request
+            - approve
+            - approve_rollback
+            - arm
+            - move
+            - flip
+            - cancel
+            - rollback
+            - hold
+            - resume
+            - reschedule
+          type: string
+        at:
+          description: The new time for move and reschedule. For reschedule the default is the FOC date.
+          examples:
+            - 22:00 America/Chicago
+          maxLength: 100
+          type: string
+        items:
+          items:
+            $ref: "#/components/schemas/BatchItem"
+          maxItems: 500
+          minItems: 1
+          type: array
+        reason:
+          description: For the journal.
+          maxLength: 256
+          type: string
+      required:
+        - items
+        - action
+      type: object
+    BatchItem:
+      additionalProperties: false
+      properties:
+        cutover:
+          maxLength: 128
+          minLength: 1
+          type: string
+        digest:
+          description: From the preview. The item fails if the cutover has changed since.
+          maxLength: 64
+          minLength: 64
+          type: string
+        warnings:
+          description: Names of the warnings that a request accepts.
+          items:
+            type: string
+          maxItems: 64
+          type:
+            - array
+            - "null"
+      required:
+        - cutover
+        - digest
+      type: object
+    BatchPreview:
+      additionalProperties: false
+      properties:
+        items:
+          items:
+            $ref: "#/components/schemas/PreviewItem"
+          type: array
+      required:
+        - items
+      type: object
+    BatchQuery:
+      additionalProperties: false
+      properties:
+        action:
+          description: request lints and rehearses, and lets the approval arm the cutover; without the two-person rule it arms it.
+          enum:
+            - rehearse
+            - request
+            - approve
+            - approve_rollback
+            - arm
+            - move
+            - flip
+            - cancel
+            - rollback
+            - hold
+            - resume
+            - reschedule
+          type: string
+        at:
+          description: The new time for move and reschedule. For reschedule the default is the FOC date.
+          examples:
+            - 22:00 America/Chicago
+          maxLength: 100
+          type: string
+        cutovers:
+          items:
+            type: string
+          maxItems: 500
+          type:
+            - array
+            - "null"
+        select:
+          $ref: "#/components/schemas/Selector"
+          description: Instead of cutovers. It picks only cutovers that the action applies to.
+      required:
+        - action
+      type: object
+    BatchReport:
+      additionalProperties: false
+      properties:
+        results:
+          items:
+            $ref: "#/components/schemas/BatchResult"
+          type: array
+        revision:
+          description: ID of the one revision that carried all routing changes.
+          type: string
+      required:
+        - results
+      type: object
+    BatchResult:
+      additionalProperties: false
+      properties:
+        cutover:
+          type: string
+        detail:
+          description: Why it failed, or a caveat.
+          type: string
+        done:
+          description: The last step that succeeded.
+          examples:
+            - armed
+          type: string
+        status:
+          description: "unknown: Redis did not confirm the change; read the cutover to find out."
+          enum:
+            - ok
+            - failed
+            - unknown
+          type: string
+      required:
+        - cutover
+        - status
+      type: object
     Binding:
       additionalProperties: false
       properties:
@@ -681,11 +833,15 @@ components:
         first_call:
           $ref: "#/components/schemas/FirstCall"
           description: The first one that the new side answered, or failed while it answers none.
+        held:
+          $ref: "#/components/schemas/Hold"
+          description: It is armed, but does not flip until it is resumed.
         mode:
           enum:
             - scheduled
             - manual
             - on_evidence
+            - immediate
           type: string
         next:
           description: The commands that lead on from here, the usual one first.
@@ -720,10 +876,15 @@ components:
             - port_in
             - snapback
             - port_out
+            - switch_to_speakops
+            - switch_to_legacy
           type: string
         rehearsed:
           description: The last rehearsal that passed, of the plan as it is.
           format: date-time
+          type: string
+        requested_by:
+          description: The operator who is waiting for an approval, which then arms it.
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
@@ -1611,6 +1772,20 @@ components:
       required:
         - gateways
       type: object
+    Hold:
+      additionalProperties: false
+      properties:
+        by:
+          type: string
+        reason:
+          type: string
+        since:
+          format: date-time
+          type: string
+      required:
+        - by
+        - since
+      type: object
     JournalEntry:
       additionalProperties: false
       properties:
@@ -2473,9 +2648,11 @@ components:
         gaining_provider:
           type: string
         kind:
+          description: A switch is not a port, and is not listed.
           enum:
             - port_in
             - port_out
+            - switch
           type: string
         loa:
           description: Version of the letter of authorisation.
@@ -2719,6 +2896,18 @@ components:
           $ref: "#/components/schemas/Order"
       required:
         - lint
+      type: object
+    PlannedSwitch:
+      additionalProperties: false
+      properties:
+        cutover:
+          $ref: "#/components/schemas/Cutover"
+        skipped:
+          description: Numbers left out because they are on that side already.
+          format: int64
+          type: integer
+      required:
+        - cutover
       type: object
     PortOut:
       additionalProperties: false
@@ -2966,6 +3155,92 @@ components:
         - portable
         - number_type
         - process
+      type: object
+    PreviewItem:
+      additionalProperties: false
+      properties:
+        action:
+          type: string
+        approved_before_by:
+          description: Who approved it last, when it was another one than now.
+          type: string
+        arms:
+          description: The request or approval also arms the cutover.
+          type: boolean
+        changed_since:
+          description: What is different from what was approved then.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        count:
+          format: int64
+          type: integer
+        customer_assignment:
+          type: string
+        cutover:
+          type: string
+        details:
+          description: What a one-line summary must not leave out, such as an automatic rollback or accepted warnings.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        digest:
+          description: Of numbers, papers, steps and revisions; an approval is bound to it.
+          type: string
+        earliest:
+          description: How soon it takes force, such as 3s after it is accepted.
+          type: string
+        from:
+          description: Who holds them now.
+          type: string
+        hinders:
+          description: What keeps it from being done now, and what to do about it.
+          items:
+            type: string
+          type: array
+        numbers:
+          description: The first of them.
+          items:
+            type: string
+          type: array
+        says:
+          description: What changes, for people.
+          items:
+            type: string
+          type: array
+        steps:
+          description: The timeline afterwards; empty where the store finds the instant.
+          items:
+            $ref: "#/components/schemas/StepOf"
+          type: array
+        to:
+          description: Who holds them afterwards.
+          type: string
+        warnings:
+          description: Lint warnings that a request must accept.
+          items:
+            $ref: "#/components/schemas/Finding"
+          type:
+            - array
+            - "null"
+        zone:
+          description: Of its cutover.
+          type: string
+      required:
+        - cutover
+        - action
+        - digest
+        - count
+        - numbers
+        - from
+        - to
+        - steps
+        - says
+        - hinders
       type: object
     Problem:
       additionalProperties: false
@@ -3454,6 +3729,26 @@ components:
         - id
         - number
       type: object
+    Selector:
+      additionalProperties: false
+      properties:
+        all:
+          description: Select without any other condition.
+          type: boolean
+        customer:
+          maxLength: 256
+          type: string
+        due:
+          description: today, tomorrow or a date, in the time zone of each item.
+          examples:
+            - "2026-03-03"
+          maxLength: 10
+          type: string
+        losing:
+          description: The losing provider.
+          maxLength: 256
+          type: string
+      type: object
     Service:
       additionalProperties: false
       properties:
@@ -3748,6 +4043,40 @@ components:
       required:
         - at
         - routing_authority
+      type: object
+    Switch:
+      additionalProperties: false
+      properties:
+        at:
+          description: "Default: as soon as it is armed."
+          examples:
+            - 22:00 America/Chicago
+          maxLength: 100
+          type: string
+        customer:
+          description: Adds all numbers of this customer.
+          maxLength: 256
+          type: string
+        numbers:
+          description: Numbers and ranges.
+          items:
+            type: string
+          maxItems: 100000
+          type:
+            - array
+            - "null"
+        reason:
+          maxLength: 256
+          minLength: 1
+          type: string
+        to:
+          enum:
+            - speakops
+            - legacy
+          type: string
+      required:
+        - to
+        - reason
       type: object
     TestCall:
       additionalProperties: false
@@ -4130,6 +4459,142 @@ paths:
       summary: All that the fleet shares, as one file
       tags:
         - backup
+  /v1/batches:
+    post:
+      description: Each cutover is checked and reported separately. All routing changes are made in one revision. Approving requires the approver role.
+      operationId: run-batch
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Batch"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BatchReport"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Run an action on many cutovers
+      tags:
+        - cutovers
+  /v1/batches/preview:
+    post:
+      operationId: preview-batch
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BatchQuery"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BatchPreview"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - viewer
+      summary: Preview an action on many cutovers
+      tags:
+        - cutovers
   /v1/build:
     get:
       operationId: get-build
@@ -9696,6 +10161,78 @@ paths:
       summary: This edge at a glance
       tags:
         - status
+  /v1/switches:
+    post:
+      description: Continue with the batch action request. Nothing is stored if lint finds an error.
+      operationId: plan-switch
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Switch"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlannedSwitch"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Plan a routing change that is not a port
+      tags:
+        - cutovers
   /v1/trunks:
     get:
       operationId: list-trunks

@@ -24,7 +24,7 @@ type OrderDesk interface {
 // Order is a port order as it stands.
 type Order struct {
 	Order              string           `json:"order" example:"o-1007"`
-	Kind               string           `json:"kind" enum:"port_in,port_out"`
+	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"A switch is not a port, and is not listed."`
 	NumberType         string           `json:"number_type"`
 	Count              int              `json:"count" doc:"Numbers in the order."`
 	Scope              string           `json:"scope" enum:"full,partial"`

@@ -122,6 +122,9 @@ func (s *Service) flipBlocker(ctx context.Context, st *change.State) (string, er
 	if st.Recorded() != order.Armed {
 		return "", nil
 	}
+	if hold := st.Held(); hold != nil {
+		return fmt.Sprintf("the carrier is not asked to activate cutover %s because %s has held it; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
+	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
 	missing := missingMembers(&st.Status, beats)
 	if err != nil || len(missing) == 0 {

@@ -20,14 +20,16 @@ const maxApprovals = 64 // kept per cutover
 
 // Approvals are the stored approvals of one cutover.
 type Approvals struct {
-	Given []order.Approval         `json:"given"`
-	Last  map[order.Action]summary `json:"last,omitempty"`
+	Given   []order.Approval         `json:"given"`
+	Last    map[order.Action]summary `json:"last,omitempty"`
+	Request *ArmRequest              `json:"requested,omitempty"`
 }
 
 // Review is what operators have done to prepare a cutover.
 type Review struct {
 	Approvals []order.Approval
 	Rehearsal docstore.Doc[orders.Rehearsal]
+	Request   *ArmRequest // nil unless it is still valid
 }
 
 // Approvals returns read access to the approvals, by cutover.
@@ -43,12 +45,22 @@ func (s *Service) Review(ctx context.Context, st *State) (Review, error) {
 		return Review{}, err
 	}
 	rehearsal, err := s.cfg.Rehearsals.Get(ctx, string(st.ID()))
-	return Review{s.Recheck(st, approvals.Value.Given), rehearsal}, err
+	return s.ReviewOf(st, approvals.Value, rehearsal), err
+}
+
+// ReviewOf is Review for documents that were already read.
+func (s *Service) ReviewOf(st *State, a Approvals, rehearsal docstore.Doc[orders.Rehearsal]) Review {
+	return Review{s.Recheck(st, a.Given), rehearsal, s.validRequest(st, a.Request)}
 }
 
 // Rehearsed reports whether the current plan passed its last rehearsal.
 func (st *State) Rehearsed(r Review) bool {
 	return r.Rehearsal.Exists() && len(r.Rehearsal.Value.Failed) == 0 && r.Rehearsal.Value.Digest == order.ToArm(st.Order(), st.Plan()).Digest()
+}
+
+// Approved reports whether an action has a valid approval.
+func (st *State) Approved(r Review, action order.Action) bool {
+	return slices.ContainsFunc(r.Approvals, func(a order.Approval) bool { return a.Action == action && st.Void(a) == "" })
 }
 
 // Approve stores a second person's approval of the proposal with the given digest.
@@ -61,18 +73,7 @@ func (s *Service) Approve(ctx context.Context, by order.Person, id string, actio
 	if err := checkDigest(&p, digest); err != nil {
 		return err
 	}
-	if ended := st.PlanDoc.Value.Ended; p.Action == order.RollbackAction && st.Live() == nil && ended != "" {
-		return orders.Errorf(orders.Refused, "cutover %s is %s, so there is nothing to roll back", id, ended)
-	}
-	last, err := s.cfg.Rehearsals.Get(ctx, id)
-	if err != nil {
-		return err
-	}
-	var rehearsal *order.Rehearsal
-	if last.Exists() {
-		rehearsal = &last.Value.Rehearsal
-	}
-	approval, err := order.Approve(p, by, rehearsal, st.Status.Now, s.Rules().Policy)
+	approval, err := s.DraftApproval(ctx, st, by, action)
 	if err != nil {
 		return err
 	}
@@ -88,10 +89,30 @@ func (s *Service) Approve(ctx context.Context, by order.Person, id string, actio
 		given, last := append(slices.Clone(doc.Value.Given), approval), map[order.Action]summary{}
 		maps.Copy(last, doc.Value.Last)
 		last[p.Action] = approved
-		doc.Value = Approvals{given[max(0, len(given)-maxApprovals):], last}
+		doc.Value.Given, doc.Value.Last = given[max(0, len(given)-maxApprovals):], last
 		return st.Note("approved", by.Name, docstore.Detail(docstore.Fields{"action": action, "digest": digest, "expires": approval.Expires})), nil
 	})
 	return err
+}
+
+// DraftApproval returns the approval that a person could give now, or why they cannot.
+func (s *Service) DraftApproval(ctx context.Context, st *State, by order.Person, action order.Action) (order.Approval, error) {
+	if ended := st.PlanDoc.Value.Ended; action == order.RollbackAction && st.Live() == nil && ended != "" {
+		return order.Approval{}, orders.Errorf(orders.Refused, "cutover %s is %s, so there is nothing to roll back", st.ID(), ended)
+	}
+	review, err := s.Review(ctx, st)
+	if err != nil {
+		return order.Approval{}, err
+	}
+	policy := s.Rules().Policy
+	if q := review.Request; q != nil && action == order.ArmAction && policy.SecondPerson && by.Is(q.By.Name) {
+		return order.Approval{}, &order.Disapproved{Action: action, Reason: by.Name + " requested this approval; a second person must give it"}
+	}
+	var rehearsal *order.Rehearsal
+	if review.Rehearsal.Exists() {
+		rehearsal = &review.Rehearsal.Value.Rehearsal
+	}
+	return order.Approve(st.approvable(action), by, rehearsal, st.Status.Now, policy)
 }
 
 // rollbackDeadline returns until when the plan keeps the old side ready, or the zero time. Before

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/docstore"
@@ -47,7 +48,7 @@ func (s *Service) Authorize(ctx context.Context, by order.Person, cmd Command) (
 		}
 		return Change{}, &orders.Error{Code: Blocked, Message: fmt.Sprintf("%s: %s", cmd.Action, blockers[0]), Details: errors.Join(details...)}
 	}
-	c := Change{State: st, Action: p.Action, Audit: docstore.Fields{"digest": p.Digest(), "reason": cmd.Reason}}
+	c := Change{State: st, Action: p.Action, Reason: cmd.Reason, Who: by.Name, Audit: docstore.Fields{"digest": p.Digest(), "reason": cmd.Reason}}
 	if p.Action == Move {
 		c.At = p.Turns[0].At
 	}
@@ -92,6 +93,10 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 			add(fmt.Errorf("cutover %s is flipping right now, and not every clock has passed the flip; try again in a second", plan.ID))
 		}
 		add(st.checkApproved(p, by, review.Approvals, s.Rules().Policy))
+	case Hold:
+		add(st.CheckHold())
+	case Resume:
+		add(st.CheckResume())
 	case Flip:
 		if st.Status.Committed != nil {
 			_, err := plan.FlipAt(st.Status.Now.Add(st.Status.Committed.Fleet.Lead))
@@ -122,23 +127,23 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 func (st *State) Describe(p *order.Proposal) []string {
 	o, plan := st.Order(), st.Plan()
 	lines := []string{fmt.Sprintf("order %s: %d numbers from %s to %s", o.ID, len(o.Numbers), o.LosingProvider, o.GainingProvider)}
+	if o.Kind == order.Switch {
+		lines[0] = fmt.Sprintf("switch by %s, without a port: %s", plan.Author, o.Note)
+	}
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	switch p.Action {
 	case order.ArmAction:
-		switch {
-		case len(plan.Turns()) == 0:
-			trigger := map[order.Mode]string{order.Manual: "on an operator's command", order.OnEvidence: "on evidence of the port"}[plan.Mode]
-			add("it flips %s, between %s and %s", trigger, plan.WindowOpen, plan.WindowClose)
-		case plan.Mode == order.Scheduled:
+		switch plan := p.Plan; plan.Mode {
+		case order.Immediate:
+			add("it flips as soon as it is armed")
+		case order.Scheduled:
 			add("it flips at %s", plan.At)
-		default:
-			add("it flips no later than the end of its window, %s", plan.WindowClose)
 		}
-		if auto := plan.Rollback.Auto; auto != nil {
-			add("within %s of the flip it may roll back to %s automatically, once, if test calls show that the new side is broken and the old side answers", auto.Within, plan.Purpose.From())
-		}
+		lines = append(lines, Caveats(p.Plan)...)
 	case Cancel:
 		add("the flip that lies ahead does not happen")
+	case Hold:
+		add("it stays armed, and does not flip until it is resumed or the carrier activates the port")
 	case order.RollbackAction:
 		add("calls go back to %s; calls in progress stay where they are", p.Turns[0].Authority)
 		if p.Replace == "" {
@@ -148,6 +153,29 @@ func (st *State) Describe(p *order.Proposal) []string {
 			}
 			add("it has not flipped yet; if this is approved now, one operator can roll it back later%s", limit)
 		}
+	}
+	return lines
+}
+
+// Caveats returns what an approver must know about a plan besides its numbers and its time.
+func Caveats(plan *order.Plan) (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	switch {
+	case len(plan.Turns()) == 0:
+		trigger := map[order.Mode]string{order.Manual: "on an operator's command", order.OnEvidence: "on evidence of the port"}[plan.Mode]
+		add("it flips %s, between %s and %s", trigger, plan.WindowOpen, plan.WindowClose)
+	case plan.OnClose == order.FlipOnClose:
+		add("it flips no later than the end of its window, %s", plan.WindowClose)
+	}
+	if auto := plan.Rollback.Auto; auto != nil {
+		add("within %s of the flip it may roll back to %s automatically, once, if test calls show that the new side is broken and the old side answers", auto.Within, plan.Purpose.From())
+	}
+	var accepted []string
+	for _, a := range plan.Acknowledged {
+		accepted = append(accepted, a.Warning)
+	}
+	if accepted != nil {
+		add("accepted warnings: %s", strings.Join(accepted, ", "))
 	}
 	return lines
 }

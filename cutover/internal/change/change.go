@@ -1,5 +1,5 @@
-// Package change arms, moves, flips, cancels, rolls back and settles cutovers. It is the only part
-// of the porting service that proposes changes to timelines.
+// Package change arms, moves, holds, flips, cancels, rolls back and settles cutovers. It is the only
+// part of the porting service that proposes changes to timelines.
 //
 // It writes approvals and the progress of settling, and the routing_authority of number records.
 // It changes orders only by applying events through package orders.
@@ -43,6 +43,7 @@ type Orders interface {
 	Record(ctx context.Context, who, id string, ev order.Event) (orders.Order, []order.Effect, error)
 	Apply(ctx context.Context, o orders.Order, who string, ev order.Event, closes cutover.RevisionID) (orders.Order, []order.Effect, error)
 	AddRequest(ctx context.Context, id string, q orders.Request, note ledger.Note) error
+	SetHold(ctx context.Context, id string, hold *orders.Hold, note ledger.Note) error
 	SetEnded(ctx context.Context, p orders.Plan, ended string) error
 	DeletePlan(ctx context.Context, who string, p orders.Plan, reason string) error
 }

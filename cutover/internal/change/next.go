@@ -21,7 +21,7 @@ type Step struct {
 var allowed = map[order.Phase][]order.Action{
 	Planned:          {order.ArmAction, Delete},
 	Cancelled:        {order.ArmAction, Delete},
-	order.Armed:      {Flip, Move, Cancel},
+	order.Armed:      {Flip, Move, Cancel, Hold, Resume},
 	order.Cancelling: {Cancel},
 	order.Flipped:    {order.RollbackAction},
 	order.RolledBack: {order.ArmAction},
@@ -31,6 +31,8 @@ var requirements = map[order.Action]string{
 	order.ArmAction:      "only a planned, canceled or rolled-back cutover can be armed",
 	Flip:                 "only an armed cutover can flip",
 	Move:                 "only an armed cutover can be moved",
+	Hold:                 "only an armed cutover can be held",
+	Resume:               "only a held cutover can be resumed",
 	Cancel:               "there is no upcoming flip to cancel",
 	order.RollbackAction: "only a flipped cutover can be rolled back",
 	Delete:               "only a cutover that is not live and never moved a number can be deleted",
@@ -45,6 +47,8 @@ type progress struct {
 	beforeWindow     bool
 	windowClose      time.Time
 	expired          bool // its time or window has passed, so it cannot be armed
+	held             bool
+	requested        bool // its approval arms it
 	secondPerson     bool
 	rehearsed        bool
 	armApproved      bool
@@ -56,16 +60,22 @@ func (s *Service) NextSteps(st *State, r Review) []Step { return s.progress(st, 
 
 func (s *Service) progress(st *State, r Review) *progress {
 	plan, now, policy := st.Plan(), st.Status.Now, s.Rules().Policy
-	approved := func(action order.Action) bool {
-		return slices.ContainsFunc(r.Approvals, func(a order.Approval) bool { return a.Action == action && st.Void(a) == "" })
-	}
 	return &progress{
 		cutover: string(plan.ID), order: string(plan.Order), phase: st.Phase(), purpose: plan.Purpose, state: st.Order().PortingState,
 		beforeWindow: now.Before(plan.WindowOpen.UTC), windowClose: plan.WindowClose.UTC,
 		expired:      now.After(plan.WindowClose.UTC) || plan.Mode == order.Scheduled && now.After(plan.At.UTC),
 		secondPerson: policy.SecondPerson, rehearsed: !policy.WantsRehearsal || st.Rehearsed(r),
-		armApproved: approved(order.ArmAction), rollbackApproved: approved(order.RollbackAction),
+		held: st.Held() != nil, requested: r.Request != nil,
+		armApproved: st.Approved(r, order.ArmAction), rollbackApproved: st.Approved(r, order.RollbackAction),
 	}
+}
+
+// Allows reports whether the phase of the cutover allows an action.
+func (st *State) Allows(a order.Action) bool { return slices.Contains(allowed[st.Phase()], a) }
+
+// Refusal returns why the phase of a cutover does not allow an action, with the next steps, or "".
+func (s *Service) Refusal(st *State, r Review, a order.Action) string {
+	return s.progress(st, r).refusal(a)
 }
 
 // refusal returns why the phase does not allow an action, with the next steps, or "".
@@ -93,8 +103,11 @@ func (p *progress) steps() (steps []Step) {
 	case Planned, Cancelled, order.RolledBack:
 		switch {
 		case p.expired:
-			add(true, "its time or window has passed: set a new one in its file", "plan FILE")
+			add(true, "its time or window has passed", "reschedule %s --at TIME", p.cutover)
+		case p.secondPerson && p.requested && p.rehearsed && !p.armApproved:
+			add(true, "a second person's approval arms it", "approve %s", p.cutover)
 		case p.secondPerson && !p.rehearsed:
+			add(true, "lint, rehearse, and let a second person's approval arm it", "request %s", p.cutover)
 			add(true, "see what blocks arming", "lint %s", p.cutover)
 			add(true, "an approval needs a rehearsal", "rehearse %s", p.cutover)
 		case p.secondPerson && !p.armApproved:
@@ -107,8 +120,10 @@ func (p *progress) steps() (steps []Step) {
 	case order.Arming:
 		add(true, "the edges are deciding", "status %s", p.cutover)
 	case order.Armed:
+		add(p.held, "put the flip back on the schedule", "resume %s", p.cutover)
 		add(!p.beforeWindow, "flip now", "flip %s", p.cutover)
 		add(true, "flip at another time in its window, here the latest", "move %s --at %s", p.cutover, p.windowClose.UTC().Format(time.RFC3339))
+		add(!p.held, "postpone the flip and keep the approval", "hold %s", p.cutover)
 		add(true, "do not flip", "cancel %s", p.cutover)
 		approveRollback()
 	case order.Cancelling:

@@ -44,11 +44,12 @@ func TestTheNextCommandIsTheMissingOne(t *testing.T) {
 		o     progress
 		first string
 	}{
-		{progress{secondPerson: true}, "cutoverctl lint c-1"},
+		{progress{secondPerson: true}, "cutoverctl request c-1"},
 		{progress{secondPerson: true, rehearsed: true}, "cutoverctl approve c-1"},
 		{progress{secondPerson: true, rehearsed: true, armApproved: true}, "cutoverctl arm c-1"},
 		{progress{}, "cutoverctl arm c-1"},
-		{progress{expired: true, secondPerson: true, rehearsed: true, armApproved: true}, "cutoverctl plan FILE"},
+		{progress{expired: true, secondPerson: true, rehearsed: true, armApproved: true}, "cutoverctl reschedule c-1 --at TIME"},
+		{progress{phase: order.Armed, held: true}, "cutoverctl resume c-1"},
 		{progress{phase: order.Armed}, "cutoverctl flip c-1"},
 		{progress{phase: order.Armed, beforeWindow: true, windowClose: time.Date(2026, 3, 3, 11, 0, 0, 0, time.UTC)}, "cutoverctl move c-1 --at 2026-03-03T11:00:00Z"},
 		{progress{phase: order.Flipped, secondPerson: true}, "cutoverctl approve c-1 --action rollback"},

@@ -92,7 +92,7 @@ func (st *State) requestEvent(q orders.Request, decision Decision, why string) o
 		return order.ArmFailed{Revision: q.Revision, Reason: why}
 	case decision == Failed && q.Action == Cancel && live.Phase == order.Cancelling:
 		return order.CancelFailed{Reason: why}
-	case decision == Failed, q.Action == order.RollbackAction: // a rollback is recorded when its time has passed
+	case decision == Failed, q.Action == Hold, q.Action == order.RollbackAction: // a rollback is recorded when its time has passed
 		return nil
 	case q.Action == Cancel && open && st.staysPut():
 		revision := q.Revision
@@ -116,8 +116,8 @@ func (st *State) timelineEvent(passed func(time.Time) bool) order.Event {
 		switch {
 		case over && tl.Final() == to:
 			return order.CutoverFlipped{Revision: live.Revision, At: tl.Last()}
-		case live.Phase == order.Armed && (tl == nil || (over || tl.Turns == nil) && len(st.Plan().Turns()) > 0):
-			// An armed manual cutover has no future step either, but its plan has none.
+		case live.Phase == order.Armed && (tl == nil || (over || tl.Turns == nil) && len(st.Plan().Turns()) > 0 && st.OrderDoc.Value.Hold == nil):
+			// An armed manual cutover has no future step either, but its plan has none. Nor has a held one.
 			return order.CutoverCancelled{Revision: st.Status.Committed.ID, Cancels: live.Revision}
 		}
 	case order.Flipped:

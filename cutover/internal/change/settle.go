@@ -163,6 +163,8 @@ func settleable(o *order.Order) bool {
 		return !o.PortingState.ComesToUs() || o.PortingState == routing.SnapbackPending || o.PortingState == routing.SnappedBack
 	case live.Phase != order.Flipped:
 		return false
+	case live.Purpose.Switches():
+		return true
 	case live.Purpose == order.Arrive:
 		return o.PortingState == routing.Ported || o.PortingState == routing.CPRActive
 	case live.Purpose == order.Return:
@@ -249,7 +251,7 @@ func (w *Settler) advance(ctx context.Context, id string) (ready bool, err error
 // updates doc. It fails with a conflict if doc has changed.
 func (w *Settler) WriteRecords(ctx context.Context, st *State, doc docstore.Doc[Settlement]) error {
 	tl, o, purpose := st.Timeline(), st.Order(), st.Plan().Purpose
-	serving := o.LosingProvider
+	serving := o.LosingProvider // a switch names no providers, and leaves the record's
 	if tl.Final() == purpose.To() && purpose != order.Return {
 		serving = o.GainingProvider
 	}

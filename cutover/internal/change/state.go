@@ -19,6 +19,8 @@ const (
 	Move   order.Action = "move"
 	Flip   order.Action = "flip"
 	Delete order.Action = "delete"
+	Hold   order.Action = "hold"
+	Resume order.Action = "resume"
 )
 
 // Phases in addition to those in package order, of cutovers that are not live.
@@ -116,7 +118,11 @@ func (st *State) Proposal(action order.Action, at string) (order.Proposal, error
 	switch action {
 	case order.ArmAction, order.RollbackAction:
 		return st.approvable(action), nil
-	case Cancel:
+	case Cancel, Hold:
+	case Resume:
+		if hold := st.Held(); hold != nil && !hold.Flip.IsZero() {
+			p.Turns = []routing.Turn{{At: st.resumeTime(), Authority: st.Plan().Purpose.To()}}
+		}
 	case Flip:
 		p.Turns = []routing.Turn{{Authority: st.Plan().Purpose.To()}}
 	case Move:
@@ -148,16 +154,11 @@ func (st *State) approvable(action order.Action) order.Proposal {
 // because the cutover may still be moved.
 func (st *State) advanceRollback() order.Proposal { return order.ToRollBack(st.Order(), st.Plan(), "") }
 
-// ParseTime parses an RFC 3339 time or a wall time, whose zone defaults to the plan's.
+// ParseTime parses an RFC 3339 time, a wall time or a time of day. The zone defaults to the plan's.
 func (st *State) ParseTime(text string) (time.Time, error) {
 	if at, err := time.Parse(time.RFC3339Nano, strings.TrimSpace(text)); err == nil {
 		return at.UTC(), nil
 	}
-	w, err := order.ParseWall(text)
-	if err != nil {
-		return time.Time{}, err
-	}
-	w.Zone = cmp.Or(w.Zone, st.Plan().WindowOpen.Zone)
-	w, err = w.Resolve(time.LoadLocation)
+	w, err := order.ParseUpcoming(text, st.Plan().WindowOpen.Zone, st.Status.Now, time.LoadLocation)
 	return w.UTC, err
 }

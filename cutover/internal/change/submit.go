@@ -1,6 +1,7 @@
 package change
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -19,6 +20,8 @@ type Change struct {
 	State  *State
 	Action order.Action
 	At     time.Time       // the new time of a Move
+	Reason string          // of a Hold
+	Who    string          // requested it, if not the author of the batch
 	Audit  docstore.Fields // added to the journal entry of the request; nil writes no entry
 }
 
@@ -65,7 +68,7 @@ func (s *Service) Submit(ctx context.Context, b Batch) (r Result, err error) {
 // Register is the first step of Submit: it stores the requests of a batch in their orders.
 func (s *Service) Register(ctx context.Context, b Batch) error {
 	for _, c := range b.Changes {
-		st := c.State
+		st, who := c.State, cmp.Or(c.Who, b.Who)
 		if hasRequest(st.OrderDoc.Value.Requests, b.Revision) {
 			continue
 		}
@@ -73,9 +76,16 @@ func (s *Service) Register(ctx context.Context, b Batch) error {
 		if c.Audit != nil {
 			fields := docstore.Fields{"action": c.Action, "revision": b.Revision}
 			maps.Copy(fields, c.Audit)
-			note = st.Note("asked", b.Who, docstore.Detail(fields))
+			note = st.Note("asked", who, docstore.Detail(fields))
 		}
-		q := orders.Request{Cutover: st.ID(), Action: c.Action, Revision: b.Revision, Who: b.Who, At: st.Status.Now}
+		if c.Action == Hold || c.Action == Resume {
+			if done, err := s.registerHold(ctx, &c, who, note); err != nil {
+				return err
+			} else if done {
+				continue
+			}
+		}
+		q := orders.Request{Cutover: st.ID(), Action: c.Action, Revision: b.Revision, Who: who, At: st.Status.Now}
 		err := s.cfg.Orders.AddRequest(ctx, st.OrderDoc.ID, q, note)
 		if err == nil && c.Action == order.ArmAction {
 			err = s.startArming(ctx, st, q)
@@ -117,7 +127,11 @@ func (s *Service) Propose(ctx context.Context, b Batch) (*runner.Change, error) 
 				return nil, err
 			}
 			edits = append(edits, runner.ArmEdit(plan.Cutover(list.ID(), list.Len()), list))
-		case Cancel:
+		case Resume:
+			if c.movesStep() {
+				edits = append(edits, runner.TurnEdit(string(c.Action), plan.ID, plan.Purpose.To(), st.resumeTime()))
+			}
+		case Cancel, Hold:
 			if !st.staysPut() {
 				edits = append(edits, runner.CancelEdit(plan.ID))
 			}

@@ -30,6 +30,17 @@ type OrderData struct {
 	Armed      map[cutover.ID]time.Time `json:"armed,omitempty"`
 	RolledBack map[cutover.ID]time.Time `json:"rolled_back,omitempty"`
 	Requests   []Request                `json:"asked,omitempty"`
+	// Hold is the last request to hold the live cutover. It has no effect while the timeline
+	// still has the flip.
+	Hold *Hold `json:"hold,omitempty"`
+}
+
+// Hold postpones the flip of an armed cutover.
+type Hold struct {
+	By     string    `json:"by"`
+	Reason string    `json:"reason,omitempty"`
+	At     time.Time `json:"at"`
+	Flip   time.Time `json:"flip,omitzero"` // the step that it takes off the timeline, if there is one
 }
 
 // Request is an open request to change a cutover's timeline. It is stored before the revision is
@@ -56,6 +67,9 @@ func (v *OrderData) Finished() bool {
 
 // Closed reports that an order is in a final state and has no live cutover.
 func Closed(o *order.Order) bool {
+	if o.Kind == order.Switch {
+		return o.Live == nil
+	}
 	switch o.PortingState {
 	case routing.Settled, routing.Cancelled, routing.PortedOut, routing.SnappedBack:
 		return o.Live == nil
@@ -63,10 +77,10 @@ func Closed(o *order.Order) bool {
 	return false
 }
 
-// Holder returns the order among open, other than except, that is not closed and contains n.
+// Holder returns the port order among open, other than except, that is not closed and contains n.
 func Holder(open []Order, except order.ID, n routing.PublicNumber) (order.ID, bool) {
 	for i := range open {
-		if o := &open[i].Value.Order; o.ID != except && !Closed(o) && o.Numbers.Has(n) {
+		if o := &open[i].Value.Order; o.ID != except && o.Kind != order.Switch && !Closed(o) && o.Numbers.Has(n) {
 			return o.ID, true
 		}
 	}

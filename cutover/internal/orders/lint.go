@@ -43,6 +43,9 @@ type Linter struct {
 	// Binding returns where an order's carrier will deliver its calls. It may be nil.
 	Binding func(context.Context, order.ID) (*order.Binding, error)
 
+	// AcceptedWarnings returns the warnings that the site has accepted for every cutover.
+	AcceptedWarnings func() []string
+
 	MaxClockError, MaxTableAge time.Duration
 }
 
@@ -74,7 +77,7 @@ func (l *Linter) facts(ctx context.Context, o *order.Order) (*order.Facts, error
 	w := l.World()
 	facts := &order.Facts{
 		Now: status.Now, Zones: time.LoadLocation, MaxError: l.MaxClockError, MaxTableAge: l.MaxTableAge, MaxHeartbeat: runner.Missing,
-		Record: l.Table.Get, InCutover: l.InCutover, Customer: l.customerRecords(o.CustomerAssignment), Routes: w.Routes,
+		Record: l.Table.Get, InCutover: l.InCutover, Customer: customerRecords(l.Table, o.CustomerAssignment), Routes: w.Routes,
 		InOrder: func(n routing.PublicNumber) (order.ID, bool) { return Holder(open, o.ID, n) },
 		Order: func(id order.ID) *order.Order {
 			if other := docstore.Find(open, string(id)); other.Exists() {
@@ -82,7 +85,7 @@ func (l *Linter) facts(ctx context.Context, o *order.Order) (*order.Facts, error
 			}
 			return nil
 		},
-		Store: order.StoreFacts{Recovered: status.Recovered, Replicas: status.Replicas},
+		Store: order.StoreFacts{Recovered: status.Recovered, Replicas: status.Replicas}, AcceptedWarnings: l.AcceptedWarnings(),
 	}
 	// A revision that is being decided is no finding: the next one queues behind it.
 	if status.Pending != nil && status.Now.After(status.Deadline) {
@@ -127,11 +130,11 @@ func edgeFacts(b *runner.Beat) order.EdgeFacts {
 	return e
 }
 
-func (l *Linter) customerRecords(c routing.CustomerID) (records []routing.Number) {
+func customerRecords(table Table, c routing.CustomerID) (records []routing.Number) {
 	if c == "" {
 		return nil
 	}
-	l.Table.Range(func(n routing.Number) bool {
+	table.Range(func(n routing.Number) bool {
 		if routing.SameName(n.CustomerAssignment, c) {
 			records = append(records, n)
 		}

@@ -139,6 +139,9 @@ func (s *Service) step(o *Order, who string, ev order.Event) ([]order.Effect, le
 	}
 	v.Order, v.Owed = next, slices.Clone(v.Owed)
 	v.consumeApprovals(ev, live, s.clock.Now().Latest)
+	if _, rescheduled := ev.(order.ArmCommitted); rescheduled || next.Live == nil || next.Live.Phase == order.Flipped || next.Live.Phase == order.Arming {
+		v.Hold = nil
+	}
 	var says, pages []string
 	for _, e := range effects {
 		switch e := e.(type) {
@@ -205,6 +208,18 @@ func (s *Service) AddRequest(ctx context.Context, id string, q Request, note led
 			return note, errUnknownOrder(id)
 		}
 		o.Value.Requests = append(slices.Clone(o.Value.Requests), q)
+		return note, nil
+	})
+	return err
+}
+
+// SetHold stores or removes the hold of an order's cutover.
+func (s *Service) SetHold(ctx context.Context, id string, hold *Hold, note ledger.Note) error {
+	_, err := s.orders.Update(ctx, id, func(o *Order) (ledger.Note, error) {
+		if !o.Exists() {
+			return note, errUnknownOrder(id)
+		}
+		o.Value.Hold = hold
 		return note, nil
 	})
 	return err

@@ -2,6 +2,8 @@ package orders
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -13,17 +15,17 @@ import (
 // DestinationProber returns nil if a SIP URI destination responds on a route.
 type DestinationProber func(context.Context, routing.RouteID, routing.Destination) error
 
-// callPath is where a number's calls go: to a SIP URI, or else to the route's gateways.
-type callPath struct {
-	route *routing.Route
-	uri   routing.Destination
+// CallPath is where a number's calls go: to a SIP URI, or else to the route's gateways.
+type CallPath struct {
+	Route *routing.Route
+	URI   routing.Destination
 }
 
-func pathOf(d *routing.Decision) callPath {
+func pathOf(d *routing.Decision) CallPath {
 	if to := d.Destination(); to.IsURI() {
-		return callPath{d.Route, to}
+		return CallPath{d.Route, to}
 	}
-	return callPath{route: d.Route}
+	return CallPath{Route: d.Route}
 }
 
 const (
@@ -31,12 +33,12 @@ const (
 	concurrentProbes = 256
 )
 
-// probeDestinations probes every SIP URI among paths. This is the only time that one is probed.
-func probeDestinations(ctx context.Context, probe DestinationProber, paths map[callPath]bool) []order.Probe {
+// ProbeDestinations probes every SIP URI among paths.
+func ProbeDestinations(ctx context.Context, probe DestinationProber, paths map[CallPath]bool) []order.Probe {
 	var results []order.Probe
 	for path := range paths {
-		if path.uri != "" && probe != nil {
-			results = append(results, order.Probe{Route: path.route.ID, Gateway: routing.GatewayID(path.uri)})
+		if path.URI != "" && probe != nil {
+			results = append(results, order.Probe{Route: path.Route.ID, Gateway: routing.GatewayID(path.URI)})
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -55,4 +57,15 @@ func probeDestinations(ctx context.Context, probe DestinationProber, paths map[c
 	}
 	_ = g.Wait() // failures are in the results
 	return results
+}
+
+// CallPaths returns the distinct paths that calls to the numbers would take on one side.
+func CallPaths(view routing.View, numbers order.Numbers, side routing.RoutingAuthority, now time.Time) []CallPath {
+	paths := map[CallPath]bool{}
+	for _, n := range numbers {
+		if d := routing.Decide(view, routing.Around(now, 0), routing.Call{To: n, Forced: side}); d.Kind == routing.KindRoute {
+			paths[pathOf(&d)] = true
+		}
+	}
+	return slices.Collect(maps.Keys(paths))
 }

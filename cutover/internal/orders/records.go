@@ -77,7 +77,7 @@ func (r *Records) Wait(ctx context.Context, id string, timeout time.Duration) bo
 // planned before its numbers were imported.
 func (r *Records) Adopt(ctx context.Context, o Order) error {
 	v := &o.Value.Order
-	if v.PortingState != routing.NoPort {
+	if v.PortingState != routing.NoPort || v.Kind == order.Switch {
 		return nil
 	}
 	if v.PortingState = CommonState(r.table, v.Numbers); v.PortingState == routing.NoPort || v.Check() != nil {

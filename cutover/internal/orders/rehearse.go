@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/ledger"
@@ -23,6 +25,9 @@ const (
 	leftoverTTL      = time.Hour // of invitations and reports that no edge waits for
 	maxWrongExamples = 3
 )
+
+// MaxRehearsals is how many rehearsals an edge runs at the same time.
+const MaxRehearsals = 8
 
 // Rehearsal is the stored result of a cutover's last rehearsal.
 type Rehearsal struct {
@@ -98,7 +103,7 @@ func (r *Rehearser) Rehearse(ctx context.Context, who string, o *order.Order, p 
 	}
 	inv := docstore.Absent[invitation](string(runner.NewRevisionID()))
 	inv.Value = invitation{ID: inv.ID, Cutover: p.ID, Digest: order.ToArm(o, p).Digest(), At: p.WindowOpen.UTC, Sent: status.Now}
-	if turns := p.Turns(); len(turns) > 0 {
+	if turns := p.Turns(); len(turns) > 0 && p.Mode != order.Immediate {
 		inv.Value.At = turns[len(turns)-1].At
 	}
 	if inv, err = r.invitations.Put(ctx, inv, ledger.Note{}); err != nil {
@@ -151,20 +156,27 @@ func (r *Rehearser) Worker() docstore.Worker {
 			return err
 		}
 		maps.DeleteFunc(answered, func(id string, _ bool) bool { return !docstore.Find(open, id).Exists() })
+		var g errgroup.Group // test calls take seconds, and a batch sends many invitations at once
+		g.SetLimit(MaxRehearsals)
 		for _, inv := range open {
 			if answered[inv.ID] || r.now().Sub(inv.Value.Sent) > 2*rehearsalTimeout {
 				continue
 			}
 			answered[inv.ID] = true
-			report := edgeReport{Stage: order.Stage{Edge: string(r.cfg.Self())}}
-			if err := r.simulate(ctx, &inv.Value, &report.Stage); err != nil {
-				report.Error = err.Error()
-			}
-			_, putErr := r.reports.Put(ctx, docstore.Doc[edgeReport]{ID: inv.ID + "/" + report.Edge, Revision: ledger.Any, Value: report}, ledger.Note{})
-			err = errors.Join(err, putErr)
+			g.Go(func() error { return r.answer(ctx, &inv.Value) })
 		}
-		return errors.Join(err, r.Prune(ctx))
+		return errors.Join(g.Wait(), r.Prune(ctx))
 	}}
+}
+
+// answer rehearses on this edge and stores its report.
+func (r *Rehearser) answer(ctx context.Context, inv *invitation) error {
+	report := edgeReport{Stage: order.Stage{Edge: string(r.cfg.Self())}}
+	if err := r.simulate(ctx, inv, &report.Stage); err != nil {
+		report.Error = err.Error()
+	}
+	_, err := r.reports.Put(ctx, docstore.Doc[edgeReport]{ID: inv.ID + "/" + report.Edge, Revision: ledger.Any, Value: report}, ledger.Note{})
+	return err
 }
 
 // Prune deletes invitations and reports that were left behind.
@@ -210,16 +222,16 @@ func (r *Rehearser) simulate(ctx context.Context, inv *invitation, stage *order.
 	w.Schedules = func(n routing.PublicNumber) (routing.Schedule, bool) {
 		return routing.Schedule{Committed: &timeline}, o.Numbers.Has(n)
 	}
-	view, used, expected := simulatedWorld{&w, r.cfg.Clock.Now()}, map[callPath]bool{}, order.Askings(p, inv.At)
+	view, used, expected := simulatedWorld{&w, r.cfg.Clock.Now()}, map[CallPath]bool{}, order.Askings(p, inv.At)
 	for _, when := range []string{"before", "at", "after"} {
 		stage.Asked = append(stage.Asked, decideAll(view, o, when, expected[when].At, expected[when].Holder, used))
 	}
-	stage.Probes = probeDestinations(ctx, r.cfg.Probe, used)
+	stage.Probes = ProbeDestinations(ctx, r.cfg.Probe, used)
 	for path := range used {
-		if path.uri != "" {
+		if path.URI != "" {
 			continue
 		}
-		route := path.route
+		route := path.Route
 		for _, g := range route.Gateways {
 			probe := order.Probe{Route: route.ID, Gateway: g.ID, Alive: w.Health == nil || w.Health(g.Index)}
 			if !probe.Alive {
@@ -255,7 +267,7 @@ func (r *Rehearser) placeTestCalls(ctx context.Context, o *order.Order, p *order
 
 // decideAll routes every number of o at one time and compares the result with holder. It adds the
 // paths taken to used.
-func decideAll(view routing.View, o *order.Order, when string, at time.Time, holder routing.RoutingAuthority, used map[callPath]bool) order.Asking {
+func decideAll(view routing.View, o *order.Order, when string, at time.Time, holder routing.RoutingAuthority, used map[CallPath]bool) order.Asking {
 	result := order.Asking{When: when}
 	for _, n := range o.Numbers {
 		switch d := routing.Decide(view, routing.Around(at, 0), routing.Call{To: n}); {

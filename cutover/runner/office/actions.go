@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"strings"
 
 	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/order"
@@ -24,9 +26,17 @@ func (f Office) Proposal(ctx context.Context, id, action, at string) (admin.Prop
 	if err != nil {
 		return admin.Proposal{}, problem(err)
 	}
+	view, err := f.proposalView(ctx, st, &p)
+	if err == nil {
+		view.Hinders, err = f.changes.Blockers(ctx, st, &p, person(admin.Asker(ctx)))
+	}
+	return view, problem(err)
+}
+
+func (f Office) proposalView(ctx context.Context, st *change.State, p *order.Proposal) (view admin.Proposal, err error) {
 	numbers := st.Order().Numbers
-	view := admin.Proposal{Cutover: id, Action: action, Digest: string(p.Digest()), Count: len(numbers), From: f.holder(st).String(),
-		To: st.Plan().Purpose.To().String(), Zone: st.Plan().WindowOpen.Zone, Steps: []admin.StepOf{}, Says: st.Describe(&p)}
+	view = admin.Proposal{Cutover: string(st.ID()), Action: string(p.Action), Digest: string(p.Digest()), Count: len(numbers), From: f.holder(st).String(),
+		To: st.Plan().Purpose.To().String(), Zone: p.Plan.WindowOpen.Zone, Steps: []admin.StepOf{}, Says: st.Describe(p)}
 	for _, n := range numbers[:min(sampleNumbers, len(numbers))] {
 		view.Numbers = append(view.Numbers, n.String())
 	}
@@ -37,19 +47,28 @@ func (f Office) Proposal(ctx context.Context, id, action, at string) (admin.Prop
 			view.Earliest = st.Status.Committed.Fleet.Lead.String() + " after it is accepted"
 		}
 	}
-	if p.Action == change.Cancel {
+	if p.Action == change.Cancel || p.Action == change.Hold {
 		view.To = view.From
 	}
-	if view.Since, view.Approved, err = f.changes.SinceApproval(ctx, st, &p); err == nil {
-		view.Hinders, err = f.changes.Blockers(ctx, st, &p, person(admin.Asker(ctx)))
+	review, err := f.changes.Review(ctx, st)
+	if q := review.Request; q != nil && p.Action == order.ArmAction {
+		view.Says = append(view.Says, strings.TrimSuffix(fmt.Sprintf("the approval arms it, as requested by %s: %s", q.By.Name, q.Reason), ": "))
 	}
-	return view, problem(err)
+	if err == nil {
+		view.Since, view.Approved, err = f.changes.SinceApproval(ctx, st, p)
+	}
+	return view, err
 }
 
 // Approve implements admin.CutoverDesk.
 func (f Office) Approve(ctx context.Context, by admin.Person, id string, a admin.Approving) (admin.Cutover, error) {
 	if err := f.changes.Approve(ctx, person(by), id, order.Action(a.Action), a.Digest); err != nil {
 		return admin.Cutover{}, problem(err)
+	}
+	if order.Action(a.Action) == order.ArmAction {
+		if err := f.batches.ArmRequested(ctx, by.Name, id); err != nil {
+			return admin.Cutover{}, admin.NewProblem(http.StatusConflict, "not_armed", "cutover %s is approved, but arming it did not complete: %s. Check it: cutoverctl cutovers %[1]s", id, err)
+		}
 	}
 	return f.Cutover(ctx, id)
 }

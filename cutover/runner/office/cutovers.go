@@ -46,7 +46,7 @@ func (f Office) CutoversSince(ctx context.Context, t time.Time) ([]admin.Cutover
 	byPhase, st := map[order.Phase][]admin.Cutover{}, &change.State{Status: status}
 	for i := range plans {
 		if st.PlanDoc, st.OrderDoc = plans[i], owners[i]; st.OrderDoc.Exists() {
-			view := f.cutoverView(st, change.Review{Approvals: approvals[i].Value.Given, Rehearsal: rehearsals[i]}, watches[i].Value)
+			view := f.cutoverView(st, f.changes.ReviewOf(st, approvals[i].Value, rehearsals[i]), watches[i].Value)
 			byPhase[order.Phase(view.Phase)] = append(byPhase[order.Phase(view.Phase)], view)
 		}
 	}
@@ -118,6 +118,12 @@ func (f Office) cutoverView(st *change.State, review change.Review, w monitor.Wa
 		view.Steps = stepViews(tl.Turns)
 		view.Revision = &admin.RevisionRef{ID: string(st.Status.Committed.ID), Number: st.Status.Committed.Number, Since: st.Status.Since}
 	}
+	if hold := st.Held(); hold != nil {
+		view.Held = &admin.Hold{By: hold.By, Reason: hold.Reason, Since: hold.At}
+	}
+	if review.Request != nil {
+		view.Requested = review.Request.By.Name
+	}
 	if st.HasPending() {
 		view.Pending = pendingView(&st.Status)
 	}
@@ -180,6 +186,9 @@ func lintView(r order.Report, p *order.Plan) admin.Lint {
 		finding := admin.Finding{Name: x.Name, Severity: string(x.Severity), Where: x.Where, Text: x.Text, Do: x.Do, Count: x.Count}
 		for _, n := range x.Numbers {
 			finding.Numbers = append(finding.Numbers, n.String())
+		}
+		if x.AcceptedBySite {
+			finding.Acknowledged = "cutover.accepted_warnings"
 		}
 		for _, a := range p.Acknowledged {
 			if x.Severity == order.Warning && a.Warning == x.Name {

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"github.com/speakops/sipedge/cutover/internal/batch"
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
 	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
@@ -33,11 +35,14 @@ type Office struct {
 	changes *change.Service
 	sweeper *change.Sweeper
 	settler *change.Settler
+	batches *batch.Service
+	site    *atomic.Pointer[site]
 
 	evidence  *monitor.Evidence
 	tester    *monitor.Tester
 	judge     *monitor.Judge
 	unplanned *monitor.Unplanned
+	preflight *monitor.Preflight
 
 	portOuts *portouts.Service
 
@@ -59,10 +64,14 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	store := docstore.New(docstore.Config{Ledger: o.Chain, Edge: o.Runner, Now: now, Log: o.Log, Retry: o.Every})
 	f := &Office{opts: &o, store: store, accounts: &carriersync.Accounts{}, links: carriersync.NewLinks(store), journal: newJournalIndex(o.Chain), beats: &beatHistory{}}
 
+	f.site = new(atomic.Pointer[site])
+	f.SetSite(nil, false)
+
 	f.orders = orders.New(store, o.Clock, o.Table)
 	f.records = f.orders.Records(o.Writer, o.Runner)
 	f.linter = &orders.Linter{Orders: f.orders.Orders(), Table: o.Table, Chain: o.Chain, Fleet: o.Runner, World: o.World, InCutover: o.Runner.In, Binding: f.links.Binding,
-		MaxClockError: orDefault(o.MaxError, 250*time.Millisecond), MaxTableAge: orDefault(o.MaxTableAge, 10*time.Second)}
+		AcceptedWarnings: func() []string { return f.site.Load().acceptedWarnings },
+		MaxClockError:    orDefault(o.MaxError, 250*time.Millisecond), MaxTableAge: orDefault(o.MaxTableAge, 10*time.Second)}
 	f.rehearser = orders.NewRehearser(store, orders.RehearserConfig{GetCutover: f.orders.GetCutover, Lint: f.linter.Lint, Chain: o.Chain, Clock: o.Clock,
 		Self: o.Runner.Self, World: o.World, TestCall: o.TestCall, Probe: o.ProbeDestination})
 
@@ -70,11 +79,14 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.sweeper = &change.Sweeper{Service: f.changes, Adopt: f.records.Adopt, Interval: o.Every,
 		Tidy: func(ctx context.Context) error { _, err := o.Chain.Sweep(ctx); return err }}
 	f.settler = change.NewSettler(store, change.SettlerConfig{Service: f.changes, Writer: o.Writer, Table: o.Table, SyncStates: f.records.Sync, Interval: o.Every})
+	f.batches = &batch.Service{Changes: f.changes, Plans: f.orders, InCutover: o.Runner.In, Lint: f.linter.Lint, Rehearse: f.rehearser.Rehearse}
 
 	f.evidence = monitor.NewEvidence(store, monitor.EvidenceConfig{Cutovers: f.changes, Submitter: f.changes, Self: o.Runner.Self, CarrierReportsPorted: f.links.ReportsPorted, Grace: o.Every})
 	f.tester = monitor.NewTester(store.Log(), monitor.TesterConfig{Cutovers: f.changes, Fleet: o.Runner, Clock: o.Clock,
 		LastCall: lastCall(o.Calls), Call: o.Listen, Carrier: o.Carrier, Past: pastCalls(o.Past)})
 	f.judge = monitor.NewJudge(store, monitor.JudgeConfig{Cutovers: f.changes, Rollbacks: f.changes, Fleet: o.Runner, Clock: o.Clock, Calls: callSeconds(o.Calls), Call: o.Listen})
+	f.preflight = &monitor.Preflight{Cutovers: f.changes, Submitter: f.changes, Fleet: o.Runner, Journal: store.Journal(), World: o.World, Probe: o.ProbeDestination,
+		Holds: func() bool { return f.site.Load().preflightHolds }}
 	f.unplanned = monitor.NewUnplanned(store, f.orders.Orders(), f.orders.Plans())
 
 	if o.PortOuts == nil {
@@ -102,7 +114,7 @@ func (f *Office) Run(ctx context.Context) error {
 		f.store.Copier(f.opts.Runner, Lasting), f.journalWorker(),
 		f.rehearser.Worker(), f.orders.Messenger().Worker(),
 		f.sweeper.Worker(), f.settler.Worker(),
-		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(),
+		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(), f.preflight.Worker(),
 		f.portOuts.Worker(),
 		f.carriers.NewPoller().Worker(), f.carriers.Importer(), f.carriers.ActivationWorker())
 }
@@ -110,7 +122,7 @@ func (f *Office) Run(ctx context.Context) error {
 // Resources returns what the office adds to the admin API.
 func (f *Office) Resources() []admin.Resource {
 	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
-		admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f)}
+		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f)}
 }
 
 // Adjust changes Options.SecondPerson and Options.SettleGrace.

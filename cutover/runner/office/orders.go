@@ -33,7 +33,8 @@ func (f Office) OrdersSince(ctx context.Context, t time.Time) ([]admin.Order, er
 		views[i].PortOut = portOutView(docstore.Find(requests, all[i].ID), now)
 		views[i].CarrierOrder = linkView(docstore.Find(links, all[i].ID))
 	}
-	return views, problem(f.addNextSteps(ctx, all, views))
+	err = f.addNextSteps(ctx, all, views)
+	return slices.DeleteFunc(views, func(o admin.Order) bool { return o.Kind == string(order.Switch) }), problem(err)
 }
 
 // Order implements admin.OrderDesk.

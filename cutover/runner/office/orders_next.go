@@ -52,7 +52,7 @@ func (f Office) addNextSteps(ctx context.Context, docs []orders.Order, views []a
 		case o.InIntake() && o.FOC != nil && p.FOC != o.FOC.Version:
 			views[i].Next = nextStep("the FOC date has changed: plan the cutover again", "port --order %s", o.ID)
 		default:
-			review := change.Review{Approvals: f.changes.Recheck(st, approvals[j].Value.Given), Rehearsal: rehearsals[j]}
+			review := f.changes.ReviewOf(st, approvals[j].Value, rehearsals[j])
 			if steps := f.changes.NextSteps(st, review); len(steps) > 0 {
 				views[i].Next = &admin.Next{Command: steps[0].Command, For: steps[0].Purpose}
 			}

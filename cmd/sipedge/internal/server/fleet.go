@@ -89,6 +89,7 @@ func (m *member) openOffice(cfg *configs.Edge, table *routing.Table, writer *fee
 	if err != nil {
 		return err
 	}
+	m.office.SetSite(cfg.Cutover.AcceptedWarnings, cfg.Cutover.Preflight == "hold")
 	m.tracker.SetMonitor(m.office)
 	return nil
 }

@@ -96,6 +96,7 @@ func (r *reloader) reload(ctx context.Context) (cfg *configs.Edge, waiting []str
 	}
 	r.access.Set(access.FromConfig(cfg), cmp.Or(admin.Actor(ctx), "SIGHUP"))
 	r.office.Adjust(cfg.Cutover.RequireSecondPerson, cfg.Cutover.SettleGrace)
+	r.office.SetSite(cfg.Cutover.AcceptedWarnings, cfg.Cutover.Preflight == "hold")
 	if !reflect.DeepEqual(old.Carriers.Accounts, cfg.Carriers.Accounts) {
 		err = r.office.SetCarriers(carriersOf(cfg))
 	}
