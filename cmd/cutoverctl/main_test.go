@@ -360,6 +360,9 @@ func TestNumbers(t *testing.T) {
 	}
 	golden(t, "numbers-get", numbers(exitOK, "", "get", "1 (202) 555-0143"))
 	golden(t, "numbers-list", numbers(exitOK, "", "list", "--limit", "3"))
+	if out := numbers(exitOK, "", "list", "--after", "+12025550002", "--limit", "1"); !strings.Contains(out, "\n+12025550003 ") {
+		t.Errorf("the next page: %s", out)
+	}
 	if out := numbers(exitOK, "", "list", "--limit", "0"); strings.Count(out, "\n") != 1501 {
 		t.Errorf("all of 1500: %d lines", strings.Count(out, "\n"))
 	}

@@ -82,6 +82,7 @@ type numbersListCmd struct {
 	Customer  string `placeholder:"CUSTOMER" help:"Only this customer's."`
 	Override  bool   `help:"Only numbers with an override."`
 	Limit     int    `default:"100" placeholder:"N" help:"At most so many; 0 is all (${default})."`
+	After     string `placeholder:"NUMBER" help:"Continue after the previous page."`
 }
 
 // Run asks page by page.
@@ -91,7 +92,7 @@ func (c *numbersListCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	query := url.Values{}
-	for name, value := range map[string]string{"prefix": c.Prefix, "porting_state": c.State, "routing_authority": c.Authority, "customer_assignment": c.Customer} {
+	for name, value := range map[string]string{"prefix": c.Prefix, "porting_state": c.State, "routing_authority": c.Authority, "customer_assignment": c.Customer, "after": c.After} {
 		if value != "" {
 			query.Set(name, value)
 		}
@@ -120,7 +121,7 @@ func (c *numbersListCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table([]string{"PUBLIC NUMBER", "AUTHORITY", "PORTING STATE", "OVERRIDE", "PROVIDER", "CUSTOMER"}, rows)
 		if out.Next != "" {
-			p.line("%s", p.in(faint, "there are more; --limit 0 shows all"))
+			p.line("%s", p.in(faint, "there are more; --limit 0 shows all; next page: --after "+out.Next))
 		}
 	})
 }

@@ -40,6 +40,7 @@ type CarrierCheck struct {
 type OpenCarrierOrders struct {
 	Orders []OpenCarrierOrder `json:"orders"`
 	Errors []string           `json:"errors,omitempty" doc:"One for each carrier whose orders could not be listed."`
+	Paging
 }
 
 // OpenCarrierOrder is an open port order at a carrier.
@@ -48,6 +49,11 @@ type OpenCarrierOrder struct {
 	Status string `json:"status" doc:"The carrier's own status."`
 	Draft  bool   `json:"draft,omitempty" doc:"The order has not been submitted and may be incomplete."`
 	Order  string `json:"order,omitempty" doc:"The order that it was imported as."`
+}
+
+type carrierOrdersQuery struct {
+	ListQuery
+	Body CarrierSelection
 }
 
 // CarrierAccountsOf serves checks and order lists of carrier accounts.
@@ -60,8 +66,12 @@ func CarrierAccountsOf(c CarrierAccounts) Resource {
 			})
 		handle(a, Op{ID: "list-carrier-orders", Method: http.MethodPost, Path: "/v1/carriers/orders", Tag: "orders", Errors: []int{404, 422, 503}, Within: time.Minute, Reads: true, Role: Operator,
 			Summary: "List the open port orders at carriers"},
-			func(ctx context.Context, in *struct{ Body CarrierSelection }) (OpenCarrierOrders, error) {
-				return c.OpenCarrierOrders(ctx, in.Body.Carrier)
+			func(ctx context.Context, in *carrierOrdersQuery) (OpenCarrierOrders, error) {
+				open, err := c.OpenCarrierOrders(ctx, in.Body.Carrier)
+				if err == nil {
+					open.Orders, open.Paging, err = selectPage(open.Orders, &in.ListQuery, func(o *OpenCarrierOrder) string { return o.From })
+				}
+				return open, err
 			})
 	}
 }

@@ -138,6 +138,9 @@ func TestEveryListCanBeFilteredAndPaged(t *testing.T) {
 	checked := 0
 	for _, path := range document.Paths {
 		op := path["get"]
+		if op.OperationID == "" {
+			op = path["post"]
+		}
 		if !strings.HasPrefix(op.OperationID, "list-") {
 			continue
 		}

@@ -2600,12 +2600,19 @@ components:
           type:
             - array
             - "null"
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
         orders:
           items:
             $ref: "#/components/schemas/OpenCarrierOrder"
           type:
             - array
             - "null"
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
       required:
         - orders
       type: object
@@ -5234,6 +5241,36 @@ paths:
   /v1/carriers/orders:
     post:
       operationId: list-carrier-orders
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
       requestBody:
         content:
           application/json:
