@@ -16,7 +16,7 @@ import (
 
 // ordersCmd groups what is done to port orders.
 type ordersCmd struct {
-	List         ordersListCmd     `cmd:"" default:"withargs" help:"Every port order."`
+	List         ordersListCmd     `cmd:"" default:"withargs" help:"List port orders with their FOC date and next step."`
 	Show         ordersShowCmd     `cmd:"" help:"One port order; --json shows the whole document."`
 	kong.Plugins                   // eventPlugins
 	Tell         ordersTellCmd     `cmd:"" help:"Tell an order an event in JSON, as the API takes it."`
@@ -40,28 +40,6 @@ type ordersDeleteCmd struct {
 // Run implements the command.
 func (c *ordersDeleteCmd) Run(ctx context.Context, d *desk) error {
 	return c.run(ctx, d, "order "+c.Order, c.Order, (*client.Client).DeleteOrder)
-}
-
-type ordersListCmd struct{ listFlags }
-
-// Run implements the command.
-func (c *ordersListCmd) Run(ctx context.Context, d *desk) error {
-	var list admin.OrderList
-	if err := c.get(ctx, d, "/v1/orders", &list); err != nil {
-		return err
-	}
-	return d.show(list, func(p *paper) {
-		drawOrders(p, list.Orders)
-		p.nextPage(list.Paging)
-	})
-}
-
-func drawOrders(p *paper, all []admin.Order) {
-	var rows [][]any
-	for _, o := range all {
-		rows = append(rows, []any{o.Order, o.Kind, o.Count, o.LosingProvider, o.GainingProvider, stateOfOrder(&o), o.FOC, o.Cutover, o.Phase})
-	}
-	p.table([]string{"ORDER", "KIND", "NUMBERS", "LOSING", "GAINING", "PORTING STATE", "FOC", "CUTOVER", "PHASE"}, rows)
 }
 
 func stateOfOrder(o *admin.Order) cell {
