@@ -35,6 +35,9 @@ func (o *Order) checkSwitch(r report) {
 	if !slices.IsSorted(o.Numbers) || slices.ContainsFunc(o.Numbers, func(n routing.PublicNumber) bool { return !n.Valid() }) {
 		r.add("numbers", "is not a sorted list of E.164 numbers", "plan the switch again")
 	}
+	if o.PortingState != routing.NoPort {
+		r.add("porting_state", "a switch has none", "plan the switch again")
+	}
 	o.Standing.check(r)
 }
 

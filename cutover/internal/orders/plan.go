@@ -93,7 +93,9 @@ func (s *Service) SavePlan(ctx context.Context, who string, o *order.Order, p Pl
 func (s *Service) editOrder(sub *Submission, next order.Order) (err error) {
 	o := &sub.Order
 	if !o.Exists() {
-		next.Revision, next.PortingState = 1, CommonState(s.table, next.Numbers)
+		if next.Revision = 1; next.Kind != order.Switch {
+			next.PortingState = CommonState(s.table, next.Numbers)
+		}
 		o.Value, sub.Created, sub.OrderChanged = OrderData{Order: next}, true, true
 		return next.Check()
 	}
