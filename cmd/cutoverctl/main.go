@@ -59,12 +59,12 @@ type commands struct {
 	Portable   portableCmd   `cmd:"" group:"Cutovers" help:"Ask the carriers whether numbers can be taken over, before there is an order."`
 	Carriers   carriersCmd   `cmd:"" group:"Cutovers" help:"Verify the configured carrier accounts."`
 	Customers  customersCmd  `cmd:"" group:"Cutovers" help:"Manage the customer records that port-out requests are compared with."`
-	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Hand in a port order, a cutover for it, or both, and lint them."`
+	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Submit a port order, its cutover or both, and lint them."`
 	Orders     ordersCmd     `cmd:"" group:"Cutovers" help:"Port orders, and what the world says of them."`
 	Cutovers   cutoversCmd   `cmd:"" group:"Cutovers" help:"Every cutover, or one in full; delete."`
 	Replay     replayCmd     `cmd:"" group:"Cutovers" help:"Which calls of last week a plan, or another configuration, would send elsewhere."`
 	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"By which networks calls come, and which still take the old way."`
-	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"What should be put right before a cutover is armed."`
+	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"List what must be fixed before a cutover is armed."`
 	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
 	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
 	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, and request the approval that arms them."`

@@ -115,7 +115,7 @@ func (l *linter) fleet() {
 		l.say("revision_pending", string(s.Pending), "wait for its outcome, or abort it", "revision %s has no outcome yet", s.Pending)
 	}
 	if s.Replicas == 0 {
-		l.say("no_replica", "store", "attach a replica", "an accepted revision lies in one store only until the edges have journaled it")
+		l.say("no_replica", "store", "attach one, or list no_replica in cutover.accepted_warnings", "Redis has no replica")
 	}
 }
 

@@ -43,7 +43,7 @@ func TestUnacknowledgedCallIsHungUp(t *testing.T) {
 	}
 }
 
-// A callee that does not repeat its 200 may have got the ACK by another path, so nobody is hung up.
+// A callee that does not repeat its 200 may have got the ACK by another path, so no BYE is sent.
 func TestUnacknowledgedCallIsReleased(t *testing.T) {
 	Run(t, func(h *H) {
 		caller, s1 := h.Caller(), h.S1()

@@ -18,7 +18,7 @@ lint ->
 	error edge_table_old at e3~1: its table has not been complete since it started; wait until it has loaded its numbers, or look at its way to the store
 	error guard_small at guard: guard is 1s, and the clocks alone need 20s; put the clocks right, or raise guard by a revision
 	warning revision_pending at r9: revision r9 has no outcome yet; wait for its outcome, or abort it
-	warning no_replica at store: an accepted revision lies in one store only until the edges have journaled it; attach a replica
+	warning no_replica at store: Redis has no replica; attach one, or list no_replica in cutover.accepted_warnings
 edge all off
 store replicas=1
 lint ->
