@@ -138,16 +138,12 @@ func (j *Judge) assess(ctx context.Context, w *watched) error {
 		}
 		*stored = Watch{Flip: w.flip, Rollback: stored.Rollback.forNextFlip()}
 	}
-	if v.Finding == watch.TooFew && stored.Verdict.Finding != "" { // keep the last finding until more is known
-		if v.Finding = stored.Verdict.Finding; !v.Unsure || v.Finding.Pages() {
-			v.Says, v.Unsure = stored.Verdict.Says, false
-		}
-	}
+	v = v.Following(&stored.Verdict)
 	changed, late := v.Finding != stored.Verdict.Finding, v.Late && !stored.Late
 	if changed {
 		stored.Since = w.Status.Now
 	}
-	if changed || late || w.Status.Now.Sub(stored.Judged) > maxFiguresAge {
+	if changed || late || v.Unsure != stored.Verdict.Unsure || w.Status.Now.Sub(stored.Judged) > maxFiguresAge {
 		stored.Verdict, stored.Judged, stored.Late = v, w.Status.Now, stored.Late || late
 		var note ledger.Note
 		page := late || changed && v.Finding.Pages()
@@ -177,7 +173,7 @@ func (j *Judge) conclude(ctx context.Context, pass *docstore.Pass, current []*wa
 		case pass.Due(v.Judged.Add(2*maxFiguresAge), j.now()):
 			v.Over = true
 			_, err := j.watches.Put(ctx, doc, ledger.Note{Kind: "watch_over", Who: Author, Cutover: cutover.ID(doc.ID),
-				Detail: docstore.Detail(docstore.Fields{"finding": v.Verdict.Finding, "text": v.Verdict.Says, "verdict": v.Verdict})})
+				Detail: docstore.Detail(docstore.Fields{"finding": v.Verdict.Reported(), "text": v.Verdict.Says, "verdict": v.Verdict})})
 			errs = append(errs, docstore.IgnoreConflict(err))
 		}
 	}

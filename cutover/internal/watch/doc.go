@@ -27,4 +27,7 @@
 //
 // What counts as ordinary is never less than 30 % of test calls and 35 % of customers' calls;
 // where the old side did worse than that before the flip, its share is taken.
+//
+// The statistic counts a caller once, however often they redial. A separate rule covers the caller
+// who keeps failing while no other call gets through; see streak.
 package watch

@@ -120,7 +120,7 @@ func Judge(s *Situation) Verdict {
 	slices.Sort(broken)
 	by := outsideOf(v.Edges)
 	placed += by.here
-	calls := v.After.well() + v.After.poor()
+	calls, run := v.After.well()+v.After.poor(), streakOf(s.Flip, s.After)
 	switch {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
@@ -128,11 +128,15 @@ func Judge(s *Situation) Verdict {
 		v.Finding, v.Says = OneEdge, fmt.Sprintf("look at %s: test calls to the new side fail from there only (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
 		v.Finding, v.Says = Worse, "calls go wrong more often than on the old side: "+compared(&v)
+	case run.alarming(s.Now):
+		v.Finding, v.Says = Worse, "a caller keeps redialing and cannot get through: "+run.String()
 	case by.fails >= mostFailed:
 		v.Finding, v.Says = Worse, fmt.Sprintf("test calls from outside fail on the new side: %d of the last %d by %s came here and did not get through (%s)", by.fails, by.tried, by.carriers(), by.says)
 	case by.elsewhere >= mostAstray && len(broken) == 0 && !undecided && v.Evidence < suspected:
 		v.Finding, v.Says = NotEverywhere, by.notEverywhere(placed, failedTests(v.Edges))
 		v.Late = s.PageAfter > 0 && s.Now.Sub(s.Flip) >= s.PageAfter
+	case run.calls >= doubtfulStreak:
+		v.Finding, v.Says, v.Unsure = TooFew, "calls are failing: "+run.String(), true
 	case len(broken) == 0 && !undecided && v.Evidence < suspected && (placed >= fewest || calls >= fewest):
 		v.Finding, v.Says = Works, "the new side works: "+wellSince(&v, placed)
 	case placed >= fewest || calls >= fewest:
@@ -144,6 +148,25 @@ func Judge(s *Situation) Verdict {
 		v.Finding, v.Says = TooFew, fmt.Sprintf("too few calls to say how the new side does: %d so far", placed+calls)
 	}
 	return v
+}
+
+// Following returns v as the successor of last. An inconclusive verdict keeps the last finding, so
+// that an isolated failure causes no journal entry and an alarm does not clear without evidence.
+func (v Verdict) Following(last *Verdict) Verdict {
+	if v.Finding == TooFew && last.Finding != "" {
+		if v.Finding = last.Finding; v.Finding.Pages() || !v.Unsure {
+			v.Says, v.Unsure = last.Says, last.Unsure
+		}
+	}
+	return v
+}
+
+// Reported returns the finding to show. It is never Works while recent calls have failed.
+func (v *Verdict) Reported() Finding {
+	if v.Unsure && v.Finding == Works {
+		return TooFew
+	}
+	return v.Finding
 }
 
 // fewest calls are needed to say that a side works.
@@ -166,12 +189,15 @@ func failing(edges []Edge) string {
 // wellSince tells of customers' calls where there are any, and else of test calls. The share
 // from before the flip is of use only beside calls that went wrong.
 func wellSince(v *Verdict, placed int) string {
-	failed := failedTests(v.Edges)
+	failed, customers := failedTests(v.Edges), "no customer's call has ended yet"
+	if v.After.Busy > 0 {
+		customers = fmt.Sprintf("none of %d customer calls was answered", v.After.Busy)
+	}
 	switch calls := v.After.well() + v.After.poor(); {
 	case calls == 0 && failed == 0:
-		return fmt.Sprintf("all %d test calls went well, and no customer's call has ended yet", placed)
+		return fmt.Sprintf("all %d test calls went well, and %s", placed, customers)
 	case calls == 0:
-		return fmt.Sprintf("%d of %d test calls went well, and no customer's call has ended yet", placed-failed, placed)
+		return fmt.Sprintf("%d of %d test calls went well, and %s", placed-failed, placed, customers)
 	case v.After.poor() == 0:
 		return fmt.Sprintf("none of %d calls went wrong since the flip", calls)
 	}

@@ -48,7 +48,7 @@ func TestJudge(t *testing.T) {
 		{name: "one in three fails", fleet: 1, edges: []Edge{tested("edge-1", "x..x..x..x..x..x..x..x..x..")}, want: Works},
 		{name: "a side that has recovered", fleet: 1, edges: []Edge{tested("edge-1", dark+dark+"........")}, want: Works},
 		{name: "many calls of customers fail, and test calls do not", fleet: 1, edges: []Edge{tested("edge-1", "...")}, before: Calls{Answered: 100}, after: calls(500, failed), want: Worse},
-		{name: "one caller who tries again and again", fleet: 1, edges: []Edge{tested("edge-1", "...")}, after: calls(1, Calls{Failed: 500, Repeated: 499}), want: TooFew},
+		{name: "one caller who tries again and again", fleet: 1, edges: []Edge{tested("edge-1", "...")}, after: calls(1, Calls{Failed: 500, Repeated: 499}), want: Worse},
 		{name: "as many fail as before", fleet: 1, before: Calls{Answered: 40, Failed: 60}, after: slices.Concat(calls(30, failed), calls(20, answered)), want: Works},
 		{name: "nobody answers at night", fleet: 1, edges: []Edge{tested("edge-1", "...")}, after: calls(500, Calls{Busy: 1}), want: Works},
 		{name: "calls that nobody hears", fleet: 1, before: Calls{Answered: 100}, after: calls(50, Calls{Answered: 1, OneWay: 1}), want: Worse},
