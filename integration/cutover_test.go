@@ -271,6 +271,14 @@ func TestACutoverByTwoPeople(t *testing.T) {
 	})
 	p.rescued(0, "speakops", "uas_unavailable", "legacy-a")
 	p.does(viv, 0, 0, "status", "c-7")
+	for _, args := range [][]string{{"export"}, {"list"}, {"get", "+12025550003"}} {
+		if out, _ := p.labs[0].Run(append([]string{"numbers", args[0], "--config", p.labs[0].WriteConfig("export")}, args[1:]...)...); !strings.Contains(out, "cutover c-7 has flipped 10 numbers to speakops") {
+			t.Errorf("numbers %s shows legacy for flipped numbers without a note:\n%s", args[0], out)
+		}
+	}
+	if out := p.does(viv, 0, 0, "numbers", "get", "+12025550003"); !strings.Contains(out, "+12025550003 goes to speakops now") {
+		t.Errorf("cutoverctl numbers get shows legacy for a flipped number without a note:\n%s", out)
+	}
 	p.does(anna, 0, 5, "rollback", "c-7", "--yes")
 	p.does(bo, 0, 0, "approve", "c-7", "--action", "rollback", "--yes")
 	p.does(anna, 1, 0, "rollback", "c-7", "--yes", "--reason", "the wrong side answers")

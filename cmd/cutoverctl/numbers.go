@@ -57,6 +57,7 @@ func (c *numbersGetCmd) Run(ctx context.Context, d *desk) error {
 			drawNumber(p, &all[i])
 		}
 	})
+	d.noteRouting(ctx, edge, all)
 	if err == nil && missing != nil {
 		err = silent(exitFailed)
 	}
@@ -114,6 +115,7 @@ func (c *numbersListCmd) Run(ctx context.Context, d *desk) error {
 		out.Numbers, out.Next = append(out.Numbers, page.Numbers...), page.Next
 		query.Set("after", page.Next)
 	}
+	defer d.noteRouting(ctx, edge, out.Numbers)
 	return d.show(out, func(p *paper) {
 		var rows [][]any
 		for _, r := range out.Numbers {

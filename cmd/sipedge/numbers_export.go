@@ -34,6 +34,7 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer done()
+	defer c.noteFlipped(ctx, s.Err)
 	if c.File == "-" {
 		name := "stdout.csv"
 		if c.JSON {

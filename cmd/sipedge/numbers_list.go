@@ -45,6 +45,7 @@ func (c *listCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer done()
+	defer c.noteFlipped(ctx, s.Err)
 	var bad unreadable
 	shown, matched, all := []routing.Number(nil), 0, 0
 	bar := progress.New(-1, s.Err)

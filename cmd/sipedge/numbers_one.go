@@ -52,6 +52,7 @@ func (c *getCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer done()
+	defer c.noteFlipped(ctx, s.Err, all...)
 	w, err := feed.NewRowWriter(s.Out, ".jsonl", true)
 	if err != nil {
 		return err
