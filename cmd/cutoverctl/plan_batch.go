@@ -31,10 +31,16 @@ func (it *planItem) changes() bool {
 	return it.Result != admin.PlanUnchanged && (it.Result != admin.PlanReopened || it.Line == 0)
 }
 
-// pending reports whether the item has a cutover that is yet to be armed.
+// pending reports whether the item has a cutover whose approval is yet to be requested.
 func (it *planItem) pending() bool {
-	return it.Error == "" && it.Cutover != nil && (it.Cutover.Phase == "planned" || it.Cutover.Phase == "rolled_back" && it.Line == 0) &&
-		(it.changes() || it.Result == admin.PlanUnchanged)
+	c := it.Cutover
+	switch {
+	case it.Error != "" || c == nil:
+		return false
+	case it.Result == admin.PlanUnchanged && c.Requested != "", it.Result == admin.PlanReopened && !it.changes():
+		return false
+	}
+	return c.Phase == "planned" || c.Phase == "rolled_back" && it.Line == 0
 }
 
 // rowFindings are the lint errors that mean a wrong or unknown number. They stop a batch before
@@ -141,9 +147,6 @@ func drawItems(p *paper, items []planItem) {
 			flip = it.Cutover.Mode
 			if it.Cutover.At != nil {
 				flip = localTime(it.Cutover.At, it.Cutover.Zone)
-			}
-			if o == nil {
-				o = &admin.Order{Order: it.Cutover.Order, Count: it.Cutover.Count}
 			}
 		}
 		records += it.NewRecords

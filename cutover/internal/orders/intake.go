@@ -97,13 +97,17 @@ func (r *Records) Import(ctx context.Context, who string, file order.File, opts 
 	} else if len(missing) > 0 && (o.Kind != order.PortIn || o.Live != nil || Closed(o)) {
 		return im, Errorf(Refused, "cannot create number records for order %s: only an open port-in without a live cutover can", o.ID)
 	}
+	projected := &projection{r.table, &im.Order.Value, missing}
+	if len(missing) > 0 && o.PortingState == routing.NoPort { // it starts where its new records do
+		o.PortingState, im.OrderChanged = CommonState(projected, o.Numbers), true
+	}
 	rows, err := r.rows(missing)
 	if err != nil {
 		return im, err
 	}
 	im.NewRecords, im.Table = len(missing), r.table
 	if opts.DryRun {
-		im.Table = &projection{r.table, &im.Order.Value, missing}
+		im.Table = projected
 		return im, nil
 	}
 	if err := r.create(ctx, rows); err != nil {

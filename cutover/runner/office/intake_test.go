@@ -109,6 +109,7 @@ func TestAConfirmedOrderIsAcceptedAsItStands(t *testing.T) {
 func TestAFileAddsWhatAnOrderLacks(t *testing.T) {
 	h := newIntake(t, map[string]routing.PortingState{"+13035550100": routing.Draft})
 	file := func(fields string) admin.PlanFile { return intakeFile("o", fields, "+13035550100") }
+	h.expects(h.submits(intakeFile("new", "scope: partial,", "+14045550100")), "created draft +1")
 	h.expects(h.submits(file("")), "created draft +0")
 	h.expects(h.submits(file(intakeFOC)), "updated draft +0 state_not_armable loa_missing")
 	h.expects(h.submits(file(intakeLOA+intakeFOC)), "updated foc_confirmed +0")

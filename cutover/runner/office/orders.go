@@ -136,7 +136,7 @@ func (f Office) Plan(ctx context.Context, by admin.Person, file admin.PlanFile) 
 		return admin.Planned{}, problem(err)
 	}
 	planned := admin.Planned{DryRun: file.DryRun, Result: planResult(&im.Submission), NewRecords: im.NewRecords, Lint: admin.Lint{Findings: []admin.Finding{}}}
-	if in.Order != nil {
+	if in.Order != nil || file.AddCutover {
 		planned.Order = new(orderView(&im.Order.Value.Order))
 		planned.Order.Next = orderStep(&im.Order.Value.Order, planned.Order)
 	}
