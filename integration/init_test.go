@@ -80,7 +80,13 @@ func TestCommandsOfInit(t *testing.T) {
 		}
 	}
 	dir, admin := filepath.Join(t.TempDir(), "edge-1"), lab.FreePort(t)
-	said := n.types(fmt.Sprintf("sipedge init %s --listen 127.0.0.1:%d --admin 127.0.0.1:%d --redis 127.0.0.1:%d", dir, lab.FreePort(t), admin, lab.FreePort(t)))
+	gateways, listen := lab.New(t), lab.FreePort(t)
+	for _, id := range []string{"legacy-a", "speakops-a"} {
+		gateways.Gateway(id, "uas_echo", 0, "-rtp_echo")
+	}
+	said := n.types(fmt.Sprintf("sipedge init %s --listen 127.0.0.1:%d --admin 127.0.0.1:%d --redis 127.0.0.1:%d --legacy sip:127.0.0.1:%d --speakops sip:127.0.0.1:%d",
+		dir, listen, admin, lab.FreePort(t), gateways.GatewayPort("legacy-a"), gateways.GatewayPort("speakops-a")))
+	n.types(fmt.Sprintf(`sed -i 's/gateways: \[/probe: { method: none }, &/' %s/edge.yaml`, dir)) // SIPp does not answer OPTIONS
 	var next []string
 	for line := range strings.Lines(said) {
 		if command, ok := strings.CutPrefix(line, "  "); ok {
@@ -121,4 +127,11 @@ func TestCommandsOfInit(t *testing.T) {
 	if out := n.types("CUTOVERCTL_CONFIG=" + second + "/cutoverctl.yaml cutoverctl explain +12025550102"); !strings.Contains(out, "speakops") {
 		t.Errorf("the second edge does not know the number:\n%s", out)
 	}
+
+	// Both edges place test calls to both sides, while the carrier at 127.0.0.1 cannot choose one.
+	ctl := "CUTOVERCTL_CONFIG=" + dir + "/cutoverctl.yaml cutoverctl "
+	if out := n.types(ctl + "plan " + dir + "/order.yaml; " + ctl + "rehearse c-1; true"); strings.Count(out, "legacy: ok") != 2 || strings.Count(out, "speakops: ok") != 2 {
+		t.Errorf("the rehearsal placed no test calls:\n%s", out)
+	}
+	n.types(fmt.Sprintf("%stestcall +12025550100 --via 127.0.0.1:%d --override speakops --expect-side legacy --talk 1s", ctl, listen))
 }

@@ -165,6 +165,7 @@ func (c *initCmd) beside() (map[string][]byte, error) {
 	change := []string{c.Like, c.Dir, "id: " + like.Edge.ID + "\n", "id: " + c.Edge + "\n"}
 	if c.Listen.IsValid() {
 		change = append(change, like.SIP.Listen[0].Address.String(), c.Listen.String())
+		change = append(change, moveTestTrunk(like, c.Listen.Addr())...)
 	}
 	if c.Admin.IsValid() {
 		change = append(change, like.Admin.Listen.String(), c.Admin.String())

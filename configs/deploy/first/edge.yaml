@@ -21,11 +21,17 @@ trunks:                                 # who may send calls
     profile: generic                    # or twilio, telnyx, bandwidth, vonage, plivo
     sources: [ {{.Sources}} ]
     default_country: {{.Country}}
+  # This edge's own test calls. They choose their side, so never add a carrier's address here.
+  - { id: self-test, sources: [ "{{.TestSource}}" ], trust: { test_override: true, diagnostics: true } }
 
 routes:                                 # where each side's calls go
   - { id: legacy-main, authority: legacy, gateways: [ { id: legacy-a, uri: "{{.Legacy}}" } ] }
   - { id: speakops-main, authority: speakops, gateways: [ { id: speakops-a, uri: "{{.Speakops}}" } ] }
 defaults: { legacy: legacy-main, speakops: speakops-main }
+
+cutover:
+  preflight: hold                       # do not flip while the new side is down and the old side works
+  test_trunk: self-test                 # a rehearsal calls its first number on each side, and both must answer
 
 admin:
   listen: "{{.Admin}}"

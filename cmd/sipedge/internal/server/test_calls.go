@@ -64,7 +64,7 @@ func (t *testCaller) callSide(ctx context.Context, side routing.RoutingAuthority
 	if err != nil {
 		return order.TestCall{}, err
 	}
-	c.Edge, c.Transport, c.Local, c.Override = via.addr.String(), via.transport, via.addr.Addr(), side.String()
+	c.Edge, c.Transport, c.Local, c.Override = via.addr.String(), via.transport, via.source, side.String()
 	report, err := testcall.Place(ctx, c)
 	if err != nil {
 		return order.TestCall{Side: side, Detail: err.Error()}, nil
@@ -98,7 +98,7 @@ func (t *testCaller) TestCall(ctx context.Context, number, side string) (admin.T
 		return admin.TestCall{}, admin.NewProblem(http.StatusConflict, "no_test_trunk", "this edge places no test calls: %s", err)
 	}
 	r, err := testcall.Place(ctx, testcall.Call{
-		Edge: via.addr.String(), Transport: via.transport, Local: via.addr.Addr(), To: number, Override: side, Ring: manualRing, Talk: manualTalk,
+		Edge: via.addr.String(), Transport: via.transport, Local: via.source, To: number, Override: side, Ring: manualRing, Talk: manualTalk,
 		Headers: []testcall.Header{{Name: "Subject", Value: "test call by " + admin.Actor(ctx) + " on " + cfg.Edge.ID}},
 	})
 	if err != nil {
@@ -115,11 +115,12 @@ func (t *testCaller) TestCall(ctx context.Context, number, side string) (admin.T
 // localListener is a SIP listener as reached from this host.
 type localListener struct {
 	addr      netip.AddrPort
+	source    netip.Addr
 	transport testcall.Transport
 }
 
 // findTestListener returns cutover.test_trunk and a listener on which that trunk admits calls
-// from this host. The source address of such a call is the listener's own.
+// from this host. See testSource for the source address of such a call.
 func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) {
 	if cfg.Cutover.TestTrunk == "" {
 		return nil, localListener{}, errors.New("cutover.test_trunk is not set; place a call to each side by hand (cutoverctl testcall NUMBER --via HOST:PORT)")
@@ -134,14 +135,28 @@ func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) 
 				continue
 			}
 			for _, addr := range []netip.Addr{l.Address.Addr(), netip.AddrFrom4([4]byte{127, 0, 0, 1}), netip.IPv6Loopback()} {
-				if reachableAt(l.Address.Addr(), addr) && t.Admits(addr) {
-					return t, localListener{netip.AddrPortFrom(addr, l.Address.Port()), testcall.Transport(l.Transport)}, nil
+				if source, ok := testSource(t, addr); ok && reachableAt(l.Address.Addr(), addr) {
+					return t, localListener{netip.AddrPortFrom(addr, l.Address.Port()), source, testcall.Transport(l.Transport)}, nil
 				}
 			}
 		}
 		return nil, localListener{}, fmt.Errorf("trunk %s does not admit calls from this edge's own addresses; add the address of a UDP or TCP listener to its sources", t.ID)
 	}
 	return nil, localListener{}, fmt.Errorf("cutover.test_trunk: there is no trunk %s", cfg.Cutover.TestTrunk)
+}
+
+// testSource returns an address that t admits and from which this host can call addr: addr itself
+// or, for IPv4 loopback, any other address of that network.
+func testSource(t *configs.Trunk, addr netip.Addr) (netip.Addr, bool) {
+	if t.Admits(addr) {
+		return addr, true
+	}
+	for _, s := range t.Sources {
+		if alias := s.Prefix.Addr(); s.Prefix.IsSingleIP() && alias.Is4() && alias.IsLoopback() && addr.Is4() && addr.IsLoopback() {
+			return alias, true
+		}
+	}
+	return netip.Addr{}, false
 }
 
 // reachableAt reports whether a listener bound to one address receives packets sent to addr.
