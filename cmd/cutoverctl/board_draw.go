@@ -67,6 +67,15 @@ func drawBoarded(p *paper, k *brief.Known, store time.Time, wide int, said map[s
 			p.flow(wide, brief.Strong("alarm", "%s", text))
 		}
 	}
+	for _, text := range b.Caveats {
+		p.flow(wide, brief.Strong("warn", "%s", text))
+	}
+	for _, warning := range b.Accepted {
+		p.flow(wide, warning...)
+	}
+	if k.Calls.Alone != "" {
+		p.flow(wide, brief.Strong("warn", "Calls of other edges are missing here: %s", k.Calls.Alone))
+	}
 	if b.Late != "" {
 		p.flow(wide, brief.Say("%s", b.Late))
 	}
@@ -74,7 +83,14 @@ func drawBoarded(p *paper, k *brief.Known, store time.Time, wide int, said map[s
 		p.flow(wide, b.Watched...)
 	}
 	if !b.Flip.IsZero() && x.Phase != "cancelled" {
-		p.flow(wide, brief.Strong("strong", "%s", brief.Signed(store.Sub(b.Flip))), brief.Strong("soft", " %s %s", map[bool]string{true: "to the flip at", false: "since the flip at"}[store.Before(b.Flip)], brief.Both(b.Flip, store, b.Zone)))
+		event, since := "the flip", "since"
+		if x.Phase == "planned" {
+			event = "the planned time"
+		}
+		if store.Before(b.Flip) {
+			since = "to"
+		}
+		p.flow(wide, brief.Strong("strong", "%s", brief.Signed(store.Sub(b.Flip))), brief.Strong("soft", " %s %s at %s", since, event, brief.Both(b.Flip, store, b.Zone)))
 	}
 	if f := x.FirstCall; f != nil && x.Phase == "flipped" && !f.At.Before(b.Flip) {
 		class, text := "good", "The first call was answered there "+f.At.Sub(b.Flip).Round(time.Millisecond).String()+" after the flip, at "+brief.NameOf(f.Edge)+"."

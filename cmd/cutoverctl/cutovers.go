@@ -8,6 +8,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
+	"github.com/speakops/sipedge/sipedge/admin/brief"
 	"github.com/speakops/sipedge/sipedge/admin/client"
 )
 
@@ -83,7 +84,7 @@ func (c *cutoversShowCmd) Run(ctx context.Context, d *desk) error {
 }
 
 func flipAt(x *admin.Cutover) string {
-	if x.At == nil {
+	if x.At == nil || x.Held != nil {
 		return ""
 	}
 	return instant(*x.At)
@@ -96,13 +97,19 @@ func waiting(p *admin.Pending) string {
 	return strings.Join(p.Waiting, " ")
 }
 
-// phaseOf returns the phase of a cutover, and what it waits for.
+// phaseOf returns the phase of a cutover, with what it waits for or what is wrong.
 func phaseOf(x *admin.Cutover) cell {
-	switch {
+	switch verdict := brief.Verdict(x); {
 	case x.Held != nil:
 		return cell{x.Phase + " (held)", wary}
 	case x.Requested != "":
 		return cell{x.Phase + " (needs approval)", wary}
+	case brief.RollingBack(x):
+		return cell{x.Phase + " (rolling back)", wary}
+	case verdict.Class == "bad":
+		return cell{x.Phase + " (" + x.Watch.Finding + ")", bad}
+	case x.E911Open:
+		return cell{x.Phase + " (E911 open)", wary}
 	}
 	return shadedPhase(x.Phase)
 }
@@ -128,16 +135,21 @@ func drawCutover(p *paper, x *admin.Cutover) {
 func drawFacts(p *paper, x *admin.Cutover) {
 	p.inZoneOf(x.Zone)
 	at := flipAt(x)
-	if x.AtSaid != "" && x.Zone == "" { // an edge that names no zone
+	if x.AtSaid != "" && x.Zone == "" && at != "" { // an edge that names no zone
 		at = x.AtSaid
 	}
 	revision := ""
 	if x.Revision != nil {
 		revision = drawRevision(x.Revision)
 	}
+	label, holder := "holder now", x.Holder
+	if brief.RollingBack(x) {
+		back := x.Steps[len(x.Steps)-1]
+		label, holder = "holder", back.Authority+" from "+instant(back.At)+" ("+x.Holder+" until then)"
+	}
 	p.pairs("cutover", cell{x.Cutover, bold}, "order", x.Order, "phase", phaseOf(x), "numbers", count(x.Count, "number"),
 		"purpose", x.Purpose, "mode", x.Mode, "window", instant(x.Open)+" to "+instant(x.Close), "flip", at,
-		"holder now", cell{x.Holder, bold}, "plan", "edit "+drawCount(x.Plan)+", by "+orElse(x.Author, "nobody"), "revision", revision)
+		label, cell{holder, bold}, "plan", "edit "+drawCount(x.Plan)+", by "+orElse(x.Author, "nobody"), "revision", revision)
 	for _, s := range x.Steps {
 		p.line("  from %s  %s", p.in(plain, instant(s.At)), p.in(bold, s.Authority))
 	}
@@ -160,11 +172,14 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	if x.Rehearsed != nil {
 		p.line("rehearsed at %s", p.in(plain, instant(*x.Rehearsed)))
 	}
-	if f := x.FirstCall; f != nil {
+	if f := x.FirstCall; f != nil && (x.Phase == "flipped" || x.Phase == "settled") && !brief.RollingBack(x) {
 		p.line("%s", p.in(firstCall(f).shade, firstCall(f).text+": "+instant(f.At)+" on "+f.Edge+" ("+f.Call+")"))
 	}
 	if x.Watch != nil {
-		drawWatch(p, x.Watch)
+		drawWatch(p, x)
+	}
+	for _, text := range brief.Caveats(x) {
+		p.line("%s", p.in(wary, text))
 	}
 }
 

@@ -133,4 +133,9 @@ func drawEventResults(p *paper, results []eventResult) {
 		rows = append(rows, []any{r.Order.Order, r.CustomerAssignment, stateOfOrder(&r.Order), localTime(r.Due, r.Zone), result})
 	}
 	p.table([]string{"ORDER", "CUSTOMER", "PORTING STATE", "FOC DATE", "RESULT"}, rows)
+	for i := range results {
+		for _, n := range results[i].Notices {
+			drawNext(p, n.Next)
+		}
+	}
 }

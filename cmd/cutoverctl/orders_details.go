@@ -73,7 +73,7 @@ func (c *ordersDocumentCmd) Run(ctx context.Context, d *desk) error {
 type ordersServiceCmd struct {
 	Order   string `arg:"" placeholder:"ORDER"`
 	Service string `arg:"" enum:"e911,cnam,messaging,directory,forwarding" placeholder:"SERVICE" help:"e911, cnam, messaging, directory or forwarding."`
-	State   string `arg:"" enum:"open,ordered,confirmed,failed,not_needed,waived" placeholder:"STATE" help:"open, ordered, confirmed, failed, not_needed or waived."`
+	State   string `arg:"" enum:"open,ordered,confirmed,done,failed,not_needed,waived" placeholder:"STATE" help:"open, ordered, confirmed (or done, as in an order file), failed, not_needed or waived."`
 	Detail  string `placeholder:"TEXT" help:"What came of it; needed to waive."`
 }
 
@@ -84,6 +84,9 @@ func (*ordersServiceCmd) Help() string {
 
 // Run implements the command.
 func (c *ordersServiceCmd) Run(ctx context.Context, d *desk) error {
+	if c.State == string(order.Done) {
+		c.State = "confirmed"
+	}
 	return d.adds(ctx, c.Order, order.Details{Services: []order.Service{{Service: order.ServiceName(c.Service), State: order.ServiceState(c.State), Detail: c.Detail}}})
 }
 
@@ -122,8 +125,9 @@ func detailPairs(o *admin.Order) (pairs []any) {
 	return append(pairs, "part of", string(d.PartOf), "parts", strings.Join(o.Parts, " "))
 }
 
-// drawDetails shows services, documents, messages and comments of an order.
+// drawDetails shows services, documents, messages and comments of an order, and its notices last.
 func drawDetails(p *paper, o *admin.Order) {
+	defer drawNotices(p, o.Notices)
 	d := o.Details
 	if d == nil {
 		return
@@ -156,6 +160,15 @@ func drawDetails(p *paper, o *admin.Order) {
 		rows = append(rows, []any{instant(c.At), c.By, c.Text})
 	}
 	section(p, []string{"COMMENT", "BY", "TEXT"}, rows)
+}
+
+// drawNotices prints each notice with the commands to run next.
+func drawNotices(p *paper, notices []admin.Notice) {
+	for _, n := range notices {
+		p.line("")
+		p.line("%s", p.in(wary, "warning: "+n.Text))
+		drawNext(p, n.Next)
+	}
 }
 
 // section is a table with an empty line above it, or nothing when it has no rows.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
+	"github.com/speakops/sipedge/sipedge/admin/brief"
 )
 
 type rehearseCmd struct {
@@ -50,7 +51,11 @@ func drawRehearsal(p *paper, r *admin.Rehearsal) {
 	for _, f := range r.Failures {
 		p.line("%s", p.in(bad, f))
 	}
-	if r.Passed {
+	switch {
+	case r.Passed && r.Untested != "":
+		p.line("%s", p.in(wary, brief.Passed(r.Untested)))
+		p.line("for the proposal %s", p.in(plain, r.Digest))
+	case r.Passed:
 		p.line("%s", p.in(good, "passed, for the proposal "+r.Digest))
 	}
 }

@@ -9,9 +9,13 @@ import (
 )
 
 // drawWatch says how the side that got the numbers does.
-func drawWatch(p *paper, w *admin.Watch) {
-	shade := map[string]shade{"works": good, "worse": bad, "one_edge": wary, "broken": bad, "not_everywhere": wary}[w.Finding]
-	p.line("%s (since %s)", p.in(shade, brief.Upper(w.Says)), instant(w.Since))
+func drawWatch(p *paper, x *admin.Cutover) {
+	w, finding := x.Watch, brief.WatchBit(x, x.Watch.Says)
+	if w.Unsure {
+		p.line("%s", p.in(shades[finding.Class], finding.Text))
+	} else {
+		p.line("%s (since %s)", p.in(shades[finding.Class], finding.Text), instant(w.Since))
+	}
 	p.line("  calls before  %s", watchedCalls(w.Before))
 	p.line("  calls since   %s", watchedCalls(w.After))
 	for _, t := range w.Tests {

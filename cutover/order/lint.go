@@ -164,7 +164,12 @@ func (l *linter) papers() {
 	o, p := l.o, l.p
 	again := o.Live != nil && (o.Live.Phase == Flipped || o.Live.Phase == RolledBack)
 	if o.Live.flips() && o.Live.Cutover == p.ID {
-		return // armed already: what is asked is whether it is still right
+		// It is armed already. Warnings that were accepted for that still apply.
+		if p.Purpose == Arrive && o.Live.Before == nil {
+			l.authorisation()
+		}
+		l.checklist()
+		return
 	}
 	if !slices.Contains(o.armStates(p.Purpose, again), o.PortingState) || (p.Purpose == Depart) != (o.Kind == PortOut) {
 		l.say("state_not_armable", "porting_state", "bring the order there first: "+list(spellings(o.armStates(p.Purpose, again))),
@@ -176,9 +181,20 @@ func (l *linter) papers() {
 	if p.Purpose == Arrive {
 		l.authorisation()
 	}
-	c := &o.Checklist
+	l.checklist()
+	if o.Live == nil || !again {
+		return
+	}
+	if o.Live.Cutover != p.ID {
+		l.say("number_in_cutover", string(o.Live.Cutover), "make it a step of that cutover, or wait until it is settled", "the whole order is still in cutover %s", o.Live.Cutover)
+	}
+}
+
+// checklist reports the services of a port-in that are still open.
+func (l *linter) checklist() {
+	p, c := l.p, &l.o.Checklist
 	if p.Purpose == Arrive && c.Emergency != Done && c.Emergency != NotNeeded {
-		l.say("emergency_open", "checklist.e911", "register the addresses and mark it done", "emergency calls of these numbers may still send help by the old provider's record")
+		l.say("emergency_open", "checklist.e911", fmt.Sprintf("register the E911 addresses, then run cutoverctl orders service %s e911 confirmed", l.o.ID), "emergency calls of these numbers may still send help by the old provider's record")
 	}
 	var open []string
 	for _, task := range []struct {
@@ -190,13 +206,7 @@ func (l *linter) papers() {
 		}
 	}
 	if len(open) > 0 && p.Purpose == Arrive {
-		l.say("checklist_open", "checklist", "mark each done or not_needed", "open: %s", list(open))
-	}
-	if o.Live == nil || !again {
-		return
-	}
-	if o.Live.Cutover != p.ID {
-		l.say("number_in_cutover", string(o.Live.Cutover), "make it a step of that cutover, or wait until it is settled", "the whole order is still in cutover %s", o.Live.Cutover)
+		l.say("checklist_open", "checklist", fmt.Sprintf("for each, run cutoverctl orders service %s SERVICE confirmed (or not_needed)", l.o.ID), "open: %s", list(open))
 	}
 }
 

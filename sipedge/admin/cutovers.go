@@ -39,6 +39,8 @@ type Cutover struct {
 	Pending   *Pending     `json:"pending,omitempty" doc:"Proposed, and speaking of this cutover."`
 	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first one that the new side answered, or failed while it answers none."`
 	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"The last rehearsal that passed, of the plan as it is."`
+	Untested  string       `json:"untested,omitempty" doc:"Which edges placed no test call in that rehearsal, and why."`
+	E911Open  bool         `json:"e911_open,omitempty" doc:"The cutover is armed or flipped, and the E911 address of its numbers is not confirmed."`
 	Watch     *Watch       `json:"watch,omitempty" doc:"How the new side does since the flip, for as long as the plan has it watched."`
 	Next      []Next       `json:"next,omitempty" doc:"The commands that lead on from here, the usual one first."`
 	Held      *Hold        `json:"held,omitempty" doc:"It is armed, but does not flip until it is resumed."`
@@ -55,7 +57,8 @@ type Next struct {
 type Watch struct {
 	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"worse: customers' calls fail more often than before; one_edge, broken: test calls fail on some, on most edges; not_everywhere: test calls by a carrier do not come here."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"Calls went wrong lately, which may be chance; the finding is the one from before."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, which may be chance. The finding is not works then."`
+	Over     bool         `json:"over,omitempty" doc:"The watch has ended, so the finding does not describe the present."`
 	Since    time.Time    `json:"since" doc:"When that was found."`
 	Judged   time.Time    `json:"judged" doc:"When the figures were taken."`
 	Until    time.Time    `json:"until" doc:"It is watched until then."`

@@ -72,6 +72,7 @@ type Rehearsal struct {
 	At       time.Time        `json:"at"`
 	By       string           `json:"by"`
 	Passed   bool             `json:"passed"`
+	Untested string           `json:"untested,omitempty" doc:"Which edges placed no test call, and why. A rehearsal can pass without test calls."`
 	Failures []string         `json:"failures" nullable:"false"`
 	Lint     Lint             `json:"lint"`
 	Edges    []RehearsalStage `json:"edges" nullable:"false"`

@@ -830,6 +830,9 @@ components:
           examples:
             - c-7
           type: string
+        e911_open:
+          description: The cutover is armed or flipped, and the E911 address of its numbers is not confirmed.
+          type: boolean
         first_call:
           $ref: "#/components/schemas/FirstCall"
           description: The first one that the new side answered, or failed while it answers none.
@@ -901,6 +904,9 @@ components:
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
+        untested:
+          description: Which edges placed no test call in that rehearsal, and why.
+          type: string
         watch:
           $ref: "#/components/schemas/Watch"
           description: How the new side does since the flip, for as long as the plan has it watched.
@@ -2375,6 +2381,29 @@ components:
         - routing_authority
         - what
       type: object
+    Notice:
+      additionalProperties: false
+      properties:
+        name:
+          description: "cutover_canceled: the event canceled an armed cutover; cutover_canceling: the edges have not confirmed that yet; messages_off: the order has a contact, and no message can be sent."
+          enum:
+            - cutover_canceled
+            - cutover_canceling
+            - messages_off
+          type: string
+        next:
+          description: The commands to run next, the usual one first.
+          items:
+            $ref: "#/components/schemas/Next"
+          type:
+            - array
+            - "null"
+        text:
+          type: string
+      required:
+        - name
+        - text
+      type: object
     NumberChange:
       additionalProperties: false
       properties:
@@ -2670,6 +2699,13 @@ components:
           description: What its customer was told, and is to be told.
           items:
             $ref: "#/components/schemas/OrderMessage"
+          type:
+            - array
+            - "null"
+        notices:
+          description: Side effects of the request, and what the order cannot do; only for a single order.
+          items:
+            $ref: "#/components/schemas/Notice"
           type:
             - array
             - "null"
@@ -3514,6 +3550,9 @@ components:
           $ref: "#/components/schemas/Lint"
         passed:
           type: boolean
+        untested:
+          description: Which edges placed no test call, and why. A rehearsal can pass without test calls.
+          type: string
       required:
         - digest
         - at
@@ -4258,6 +4297,9 @@ components:
           description: When the figures were taken.
           format: date-time
           type: string
+        over:
+          description: The watch has ended, so the finding does not describe the present.
+          type: boolean
         rollback:
           description: What the plan's rollback.auto does; left out when the plan has none.
           enum:
@@ -4279,7 +4321,7 @@ components:
             - array
             - "null"
         unsure:
-          description: Calls went wrong lately, which may be chance; the finding is the one from before.
+          description: Recent calls have failed, which may be chance. The finding is not works then.
           type: boolean
         until:
           description: It is watched until then.

@@ -47,6 +47,7 @@ type Order struct {
 	Details            *order.Details   `json:"details,omitempty" doc:"What people and carriers keep beside it; only where one order is asked for."`
 	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from it."`
 	Messages           []OrderMessage   `json:"messages,omitempty" doc:"What its customer was told, and is to be told."`
+	Notices            []Notice         `json:"notices,omitempty" doc:"Side effects of the request, and what the order cannot do; only for a single order."`
 	Document           json.RawMessage  `json:"document,omitempty" doc:"The whole order; only where one order is asked for."`
 }
 

@@ -49,6 +49,7 @@ type progress struct {
 	expired          bool // its time or window has passed, so it cannot be armed
 	held             bool
 	requested        bool // its approval arms it
+	rollingBack      bool // a rollback is committed and has not taken effect
 	secondPerson     bool
 	rehearsed        bool
 	armApproved      bool
@@ -64,6 +65,7 @@ func (s *Service) progress(st *State, r Review) *progress {
 		cutover: string(plan.ID), order: string(plan.Order), phase: st.Phase(), purpose: plan.Purpose, state: st.Order().PortingState,
 		beforeWindow: now.Before(plan.WindowOpen.UTC), windowClose: plan.WindowClose.UTC,
 		expired:      now.After(plan.WindowClose.UTC) || plan.Mode == order.Scheduled && now.After(plan.At.UTC),
+		rollingBack:  st.Timeline() != nil && st.FlipTime().IsZero(),
 		secondPerson: policy.SecondPerson, rehearsed: !policy.WantsRehearsal || st.Rehearsed(r),
 		held: st.Held() != nil, requested: r.Request != nil,
 		armApproved: st.Approved(r, order.ArmAction), rollbackApproved: st.Approved(r, order.RollbackAction),
@@ -129,6 +131,10 @@ func (p *progress) steps() (steps []Step) {
 	case order.Cancelling:
 		add(true, "retry the cancellation", "cancel %s", p.cutover)
 	case order.Flipped:
+		if p.rollingBack {
+			add(true, "the rollback takes effect within seconds", "status %s", p.cutover)
+			break
+		}
 		approveRollback()
 		add(true, "return the numbers to the old side", "rollback %s", p.cutover)
 		add(p.purpose == order.Arrive && (p.state == routing.Activating || p.state == routing.PartiallyActive),

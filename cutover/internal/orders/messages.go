@@ -100,10 +100,13 @@ func (m *Messenger) Configure(url string, secret []byte, templates map[string]st
 	return nil
 }
 
+// Enabled reports whether a webhook is configured.
+func (m *Messenger) Enabled() bool { return m.endpoint.Load() != nil }
+
 // Worker returns the job that delivers messages.
 func (m *Messenger) Worker() docstore.Worker {
 	return docstore.Worker{Name: "send customer messages", Lease: "messages", On: []string{OrderKind, detailsKind, messagesKind},
-		Enabled: func() bool { return m.endpoint.Load() != nil }, Run: m.Deliver}
+		Enabled: m.Enabled, Run: m.Deliver}
 }
 
 func hasContact(d *order.Details) bool { return d.Contact != nil && d.Contact.Address != "" }

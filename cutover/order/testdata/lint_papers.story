@@ -35,8 +35,8 @@ lint ->
 	error state_contradicts at foc_confirmed: its record says porting_state foc_confirmed, and the order jeopardy (3: +12025550100, +12025550101, +12025550102); wait until the state is written, or find out which other order moves it
 	warning loa_old at loa: signed 2026-01-02, more than 30 days ago; have it signed again, or ask the losing provider
 	warning flip_before_foc at at: the flip is 1h0m0s before the commitment 2026-03-03 12:00 America/Chicago (18:00Z): calls reach speakops that nobody has ported yet; flip at the commitment or after it
-	warning emergency_open at checklist.e911: emergency calls of these numbers may still send help by the old provider's record; register the addresses and mark it done
-	warning checklist_open at checklist: open: cnam, directory, forwarding; mark each done or not_needed
+	warning emergency_open at checklist.e911: emergency calls of these numbers may still send help by the old provider's record; register the E911 addresses, then run cutoverctl orders service o-1 e911 confirmed
+	warning checklist_open at checklist: open: cnam, directory, forwarding; for each, run cutoverctl orders service o-1 SERVICE confirmed (or not_needed)
 # A plan of something else.
 plan order="o-2"
 plan mode="manual"
@@ -48,5 +48,5 @@ lint ->
 	error exception_open at jeopardy: jeopardy since 2026-03-01T00:00:00Z: facility not ready; have it cleared, or supplement the order
 	error state_contradicts at foc_confirmed: its record says porting_state foc_confirmed, and the order jeopardy (3: +12025550100, +12025550101, +12025550102); wait until the state is written, or find out which other order moves it
 	warning loa_old at loa: signed 2026-01-02, more than 30 days ago; have it signed again, or ask the losing provider
-	warning emergency_open at checklist.e911: emergency calls of these numbers may still send help by the old provider's record; register the addresses and mark it done
-	warning checklist_open at checklist: open: cnam, directory, forwarding; mark each done or not_needed
+	warning emergency_open at checklist.e911: emergency calls of these numbers may still send help by the old provider's record; register the E911 addresses, then run cutoverctl orders service o-1 e911 confirmed
+	warning checklist_open at checklist: open: cnam, directory, forwarding; for each, run cutoverctl orders service o-1 SERVICE confirmed (or not_needed)

@@ -119,7 +119,7 @@ func watchView(p *order.Plan, w *monitor.Watch) *admin.Watch {
 		return nil
 	}
 	v := &w.Verdict
-	view := &admin.Watch{Finding: string(v.Finding), Says: v.Says, Unsure: v.Unsure, Since: w.Since.UTC(), Judged: w.Judged.UTC(), Until: w.Flip.Add(p.Watch.Length()).UTC(),
+	view := &admin.Watch{Finding: string(v.Reported()), Says: v.Says, Unsure: v.Unsure, Over: w.Over, Since: w.Since.UTC(), Judged: w.Judged.UTC(), Until: w.Flip.Add(p.Watch.Length()).UTC(),
 		Before: callsView(v.Before), After: callsView(v.After), Rollback: string(w.Rollback.State), Because: w.Rollback.Blocked}
 	if view.Rollback == "" && p.Rollback.Auto != nil {
 		view.Rollback = "allowed"

@@ -100,7 +100,7 @@ func (f Office) cutoverView(st *change.State, review change.Review, w monitor.Wa
 	view := admin.Cutover{
 		Cutover: string(p.ID), Order: string(p.Order), Count: len(st.Order().Numbers), Purpose: string(p.Purpose), Mode: string(p.Mode),
 		Phase: string(phase), Open: p.WindowOpen.UTC, Close: p.WindowClose.UTC, Zone: p.WindowOpen.Zone, Holder: f.holder(st).String(), Plan: p.Revision, Author: p.Author,
-		Steps: []admin.StepOf{}, Watch: watchView(p, &w),
+		Steps: []admin.StepOf{}, Watch: watchView(p, &w), E911Open: e911Open(st),
 	}
 	flip := st.FlipTime()
 	if phase == change.Settled { // its timeline is gone
@@ -131,7 +131,7 @@ func (f Office) cutoverView(st *change.State, review change.Review, w monitor.Wa
 		view.Approvals = append(view.Approvals, admin.Approval{Action: string(a.Action), By: a.By.Name, At: a.At, Expires: st.Expires(a), Void: st.Void(a)})
 	}
 	if st.Rehearsed(review) {
-		view.Rehearsed = new(review.Rehearsal.Value.At)
+		view.Rehearsed, view.Untested = new(review.Rehearsal.Value.At), untested(&review.Rehearsal.Value.Rehearsal)
 	}
 	for _, step := range f.changes.NextSteps(st, review) {
 		view.Next = append(view.Next, admin.Next{Command: step.Command, For: step.Purpose})
@@ -224,7 +224,7 @@ func (f Office) LastRehearsal(ctx context.Context, id string) (admin.Rehearsal, 
 }
 
 func rehearsalView(r *orders.Rehearsal, p *order.Plan) admin.Rehearsal {
-	view := admin.Rehearsal{Digest: string(r.Digest), At: r.At, By: r.By, Passed: len(r.Failed) == 0, Failures: r.Failed, Lint: lintView(r.Lint, p)}
+	view := admin.Rehearsal{Digest: string(r.Digest), At: r.At, By: r.By, Passed: len(r.Failed) == 0, Untested: untested(&r.Rehearsal), Failures: r.Failed, Lint: lintView(r.Lint, p)}
 	for _, e := range r.Edges {
 		stage := admin.RehearsalStage{Edge: e.Edge}
 		for _, a := range e.Asked {

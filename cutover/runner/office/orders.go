@@ -76,6 +76,7 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 			view.Details.AtCarrier = &order.CarrierLink{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, URL: l.Page}
 		}
 	}
+	view.Notices = f.undeliverable(&details.Value)
 	if view.Document, err = order.Encode(*o); err != nil {
 		return view, err
 	}
@@ -181,10 +182,18 @@ func (f Office) Tell(ctx context.Context, by admin.Person, id string, event json
 	if err == nil {
 		err = f.records.RequireWriter(ctx)
 	}
+	var before, after orders.Order
 	if err == nil {
-		_, err = f.changes.Tell(ctx, by.Name, id, ev)
+		before, err = f.orders.Get(ctx, id)
 	}
-	return f.orderAfter(ctx, id, err)
+	if err == nil {
+		after, err = f.changes.Tell(ctx, by.Name, id, ev)
+	}
+	view, err := f.orderAfter(ctx, id, err)
+	if err == nil {
+		view.Notices = append(view.Notices, cancellation(&before.Value.Order, &after.Value.Order)...)
+	}
+	return view, err
 }
 
 // AddDetails implements admin.DetailsDesk.

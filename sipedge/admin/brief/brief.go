@@ -35,9 +35,10 @@ type Brief struct {
 	Calls    []SideRow
 	Todo     []Todo
 	Sentence []Bit
-	Accepted [][]Bit // warnings that somebody took upon themselves, and what was found since; while it is armed
-	Late     string  // which networks still send calls by way of the old provider
-	Watched  []Bit   // how the new side does since the flip; nil where nobody watches it
+	Accepted [][]Bit  // warnings that somebody took upon themselves, and what was found since; while it is armed
+	Caveats  []string // see Caveats
+	Late     string   // which networks still send calls by way of the old provider
+	Watched  []Bit    // how the new side does since the flip; nil where nobody watches it
 }
 
 // Of makes the brief of a cutover.
@@ -48,8 +49,8 @@ func Of(k *Known) Brief {
 	b.Alarms = alarms(k, b.Sides, b.Flip)
 	b.Todo = todos(k)
 	b.Sentence = sentence(k, &b)
-	b.Watched = watched(c.Watch, DarkOf(k.Edges, b.Sides[1].Word) != "")
-	b.Accepted = accepted(k)
+	b.Watched = watched(c, DarkOf(k.Edges, b.Sides[1].Word) != "")
+	b.Accepted, b.Caveats = accepted(k), Caveats(c)
 	b.Late = late(k.Networks, LateFrom(c), b.Sides[0])
 	return b
 }
@@ -68,25 +69,14 @@ func SidesOf(c *admin.Cutover, o *admin.Order) [2]Side {
 	if o.Kind == "port_out" {
 		other = o.GainingProvider
 	}
+	if IsSwitch(c) {
+		other = "the legacy side"
+	}
 	legacy, ours := Side{"legacy", cmp.Or(other, "the old provider")}, Side{"speakops", "SpeakOps"}
-	if c.Purpose == "port_in" {
+	if origin(c) == legacy.Word {
 		return [2]Side{legacy, ours}
 	}
 	return [2]Side{ours, legacy}
-}
-
-// FlipOf is the instant at which the numbers change hands, or were to.
-func FlipOf(c *admin.Cutover) time.Time {
-	if n := len(c.Steps); n > 0 && c.Phase != "rolled_back" {
-		return c.Steps[n-1].At
-	}
-	if len(c.Steps) > 0 {
-		return c.Steps[0].At
-	}
-	if c.At != nil {
-		return *c.At
-	}
-	return time.Time{}
 }
 
 // alarms are what somebody must look at now, the worst first.
@@ -109,7 +99,7 @@ func alarms(k *Known, sides [2]Side, flip time.Time) (all [][]Bit) {
 		}
 		all = append(all, []Bit{Strong("name", "%s is dark:", s.Name), Say(" %s.%s", why, text)})
 	}
-	if late := lateCalls(&k.Calls, sides[0], flip); late > 0 && k.Cutover.Phase == "flipped" {
+	if late := lateCalls(&k.Calls, sides[0], flip); late > 0 && k.Cutover.Phase == "flipped" && !RollingBack(&k.Cutover) {
 		all = append(all, []Bit{Say("%s went to %s after the flip.", Counted(late, "call"), sides[0].Name)})
 	}
 	return all
@@ -117,12 +107,13 @@ func alarms(k *Known, sides [2]Side, flip time.Time) (all [][]Bit) {
 
 // watched is what was found of the new side since the flip, and whether the numbers go back
 // by themselves. While that side is dark, the alarm that says so is the only finding.
-func watched(w *admin.Watch, dark bool) (all []Bit) {
+func watched(c *admin.Cutover, dark bool) (all []Bit) {
+	w := c.Watch
 	if w == nil {
 		return nil
 	}
 	if !dark {
-		all = found(w)
+		all = found(c)
 	}
 	switch {
 	case w.Because != "":
@@ -141,18 +132,15 @@ func Verdict(c *admin.Cutover) Bit {
 	if c.Phase != "flipped" || c.Watch == nil {
 		return Bit{}
 	}
-	return found(c.Watch)[0]
+	return found(c)[0]
 }
 
 // found is the verdict on the new side. Its count of customers' calls since the flip is left
 // out: it ends with the watch, and the sentence of the brief has the one of now.
-func found(w *admin.Watch) []Bit {
-	class := map[string]string{"works": "good", "worse": "bad", "one_edge": "bad", "broken": "bad", "not_everywhere": "warn"}[w.Finding]
-	if w.Unsure {
-		class = "warn" // the finding is the one from before
-	}
+func found(c *admin.Cutover) []Bit {
+	w := c.Watch
 	means, figures, _ := strings.Cut(strings.TrimSuffix(w.Says, "."), ": ")
-	all := []Bit{Strong(cmp.Or(class, "soft"), "%s", Upper(means))}
+	all := []Bit{WatchBit(c, means)}
 	_, before, counted := strings.Cut(figures, "since the flip")
 	before = strings.TrimSuffix(strings.TrimPrefix(before, ", "), " before it")
 	switch {
@@ -184,7 +172,7 @@ func accepted(k *Known) (all [][]Bit) {
 // LateFrom is from when on a network is late that calls by way of the old provider: from the
 // flip. It is zero while all of them do, before it and after a rollback.
 func LateFrom(c *admin.Cutover) time.Time {
-	if c.Phase != "flipped" && c.Phase != "settled" {
+	if c.Phase != "flipped" && c.Phase != "settled" || settledBack(c) || IsSwitch(c) {
 		return time.Time{}
 	}
 	if flip := FlipOf(c); !flip.IsZero() {
@@ -254,48 +242,6 @@ func lateCalls(calls *admin.CutoverCalls, old Side, flip time.Time) (late int) {
 	return late
 }
 
-// SideRow is the calls of a time at the side that held the numbers.
-type SideRow struct {
-	Side                           Side
-	When                           string
-	Last                           string // time of day of the last call that this side got; "" for none
-	Calls, Answered, Busy, Failed  int
-	Held, OneWay, Rescued, Percent int
-}
-
-// compare counts the calls before the flip, and since.
-func compare(calls *admin.CutoverCalls, c *admin.Cutover, sides [2]Side, flip time.Time) []SideRow {
-	before, since := SideRow{Side: sides[0], When: "Before"}, SideRow{Side: sides[1], When: "Since"}
-	var last [2]time.Time
-	for i := range calls.Seconds {
-		s := &calls.Seconds[i]
-		row := &before
-		if s.Side == sides[0].Word && s.Calls > s.Rescued && s.At.After(last[0]) {
-			last[0] = s.At
-		} else if s.Side == sides[1].Word && s.At.After(last[1]) {
-			last[1] = s.At
-		}
-		if !flip.IsZero() && !s.At.Before(flip) {
-			row = &since
-		}
-		row.Calls, row.Answered, row.Busy, row.Failed = row.Calls+s.Calls, row.Answered+s.Answered, row.Busy+s.Busy, row.Failed+s.Failed
-		row.Held, row.OneWay, row.Rescued = row.Held+s.Held, row.OneWay+s.OneWay, row.Rescued+s.Rescued
-	}
-	rows := []SideRow{before}
-	if c.Holder == sides[1].Word || since.Calls > 0 {
-		rows = append(rows, since)
-	}
-	for i := range rows {
-		if !last[i].IsZero() {
-			rows[i].Last = ClockText(last[i], ZoneOf(c.Zone))
-		}
-		if ended := rows[i].Answered + rows[i].Busy + rows[i].Failed; ended > 0 {
-			rows[i].Percent = 100 * rows[i].Answered / ended
-		}
-	}
-	return rows
-}
-
 // Todo is one thing that a flip needs.
 type Todo struct {
 	Done bool
@@ -319,17 +265,24 @@ func todos(k *Known) []Todo {
 	if len(all) == 0 {
 		all = append(all, Todo{Done: true, Text: "Nothing in the order or the plan has to be put right"})
 	}
-	rehearsed := Todo{Text: "Rehearsed on every edge"}
-	if c.Rehearsed != nil {
-		rehearsed.Done = true
+	rehearsed := Todo{Text: "Rehearsed on every edge", Done: c.Rehearsed != nil}
+	if c.Untested != "" {
+		rehearsed.Text += ", but " + c.Untested
 	}
-	approved := Todo{Text: "Approved by a second person"}
+	approved, armed := Todo{Text: "Approved by a second person"}, Todo{Text: "Armed"}
 	for _, a := range c.Approvals {
 		if a.Action == "arm" && a.Void == "" {
 			approved = Todo{Done: true, Text: "Approved by " + a.By}
 		}
 	}
-	return append(all, rehearsed, approved, Todo{Text: "Armed"})
+	if AwaitsApproval(c) {
+		approved.Do, armed.Do = "Requested by "+c.Requested+".", "The approval arms it."
+	}
+	all = append(all, rehearsed, approved, armed)
+	if len(c.Next) > 0 && strings.HasPrefix(c.Next[0].Command, "cutoverctl arm ") { // this site needs neither
+		all = slices.DeleteFunc(all, func(t Todo) bool { return !t.Done && (t == rehearsed || t == approved) })
+	}
+	return all
 }
 
 // sentence answers first what people open the page for.
@@ -337,15 +290,22 @@ func sentence(k *Known, b *Brief) []Bit {
 	c, sides := &k.Cutover, b.Sides
 	numbers := Counted(c.Count, "number")
 	edges := Ready(k.Edges)
+	if AwaitsApproval(c) && k.Lint.Blocking == 0 {
+		return awaitingApproval(c, sides)
+	}
 	switch c.Phase {
 	case "armed":
-		s := []Bit{Strong("good", "Safe to go.")}
-		if len(b.Alarms) > 0 || edges < len(Live(k.Edges)) {
-			s = []Bit{Strong("bad", "Not safe to go.")}
+		if h := c.Held; h != nil {
+			return []Bit{Strong("warn", "Held by %s.", strings.TrimSuffix(h.By+": "+strings.TrimSuffix(h.Reason, "."), ": ")), Say(" %s stay with ", numbers),
+				Strong(sides[0].Word, "%s", sides[0].Name), Say(" until it is resumed: cutoverctl resume %s", c.Cutover)}
 		}
+		s := []Bit{readiness(k, b)}
 		when := " when somebody says so"
-		if !b.Flip.IsZero() {
+		switch {
+		case !b.Flip.IsZero():
 			when = " by themselves"
+		case c.Mode == "on_evidence":
+			when = " once the port is detected"
 		}
 		s = append(s, Say(" %s go to ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say("%s, on %s at the same instant.", when, Counted(len(Live(k.Edges)), "edge")))
 		if missing := len(Live(k.Edges)) - edges; missing > 0 {
@@ -353,31 +313,25 @@ func sentence(k *Known, b *Brief) []Bit {
 		}
 		return s
 	case "flipped":
-		since := SideRow{}
-		if len(b.Calls) > 1 {
-			since = b.Calls[1]
+		if RollingBack(c) {
+			return []Bit{Strong("warn", "Rolling back."), Say(" %s return to ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(" at %s.", ClockText(RollbackOf(c), b.Zone))}
 		}
-		if since.Calls == 0 {
+		since, old := sinceOn(b.Calls, sides[1]), sinceOn(b.Calls, sides[0])
+		s := append([]Bit{Strong("", "%s", Counted(since.Calls, "call")), Say(" since the flip: ")}, outcomesOf(&since)...)
+		switch {
+		case since.Calls == 0 && old.Calls == 0:
 			return []Bit{Say("%s are with ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say(". No call has come since the flip.")}
-		}
-		s := []Bit{Strong("", "%s", Counted(since.Calls, "call")), Say(" since the flip: ")}
-		if since.Failed > 0 {
-			s = append(s, Bit{Text: Thousands(since.Failed) + " failed", Class: "bad", Href: "#notable"}, Say(", "))
-		}
-		s = append(s, Strong("good", "%s answered", Thousands(since.Answered)))
-		if since.Busy > 0 {
-			s = append(s, Say(", %s busy or not answered", Thousands(since.Busy)))
-		}
-		if up := since.Calls - since.Answered - since.Busy - since.Failed; up > 0 {
-			s = append(s, Say(", %s being set up", Thousands(up)))
-		}
-		s = append(s, Say("."))
-		if lateCalls(&k.Calls, sides[0], b.Flip) == 0 {
+		case old.Rescued > 0:
+			s = append(s, Strong("warn", " %s had to take %s that failed on %s.", Upper(sides[0].Name), Counted(old.Rescued, "call"), sides[1].Name))
+		case old.Calls == 0 && k.Calls.Alone == "":
 			s = append(s, Say(" %s has had none of them.", Upper(sides[0].Name)))
 		}
 		return s
 	case "arming", "cancelling":
 		s := []Bit{Say("The edges are deciding.")}
+		if c.Phase == "cancelling" {
+			s = append(s, Strong("warn", " It can still flip until they confirm the cancellation."))
+		}
 		if c.Pending != nil && len(c.Pending.Waiting) > 0 {
 			var names []string
 			for _, e := range c.Pending.Waiting {
@@ -391,6 +345,9 @@ func sentence(k *Known, b *Brief) []Bit {
 	case "cancelled":
 		return []Bit{Say("%s stay with ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(". Nothing will flip.")}
 	case "settled":
+		if settledBack(c) {
+			return []Bit{Say("%s are with ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(". This cutover is closed.")}
+		}
 		return []Bit{Say("%s belong to ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say(" for good.")}
 	}
 	s := []Bit{Strong("warn", "Nothing will flip yet.")}

@@ -79,7 +79,7 @@ func TestAFindingIsTheSameSentenceEverywhere(t *testing.T) {
 	const says = "the new side works: none of 24 calls went wrong since the flip"
 	const want = "The new side works: none of 24 calls went wrong since the flip"
 	page := ""
-	for _, b := range watched(&admin.Watch{Finding: "works", Says: says}, false) {
+	for _, b := range watched(&admin.Cutover{Phase: "flipped", Watch: &admin.Watch{Finding: "works", Says: says}}, false) {
 		page += b.Text
 	}
 	if page != "The new side works." {

@@ -18,6 +18,9 @@ var happened = map[string]struct{ text, class string }{
 	"acknowledged_warnings": {"took warnings upon themselves", ""},
 	"rehearsed":             {"rehearsed it", ""},
 	"approved":              {"approved it", ""},
+	"approval_requested":    {"requested an approval, which arms it", ""},
+	"preflight_held":        {"Held by the preflight check", "bad"},
+	"preflight_failed":      {"The preflight check failed", "bad"},
 	"asked":                 {"asked for a change", ""},
 	"arm_started":           {"sent the plan to every edge", ""},
 	"arm_committed":         {"armed it: every edge has it on disk", "good"},
@@ -28,7 +31,7 @@ var happened = map[string]struct{ text, class string }{
 	"first_call":            {"First call answered on the new side", "good"},
 	"first_call_failed":     {"First call on the new side failed", "bad"},
 	"cutover_rolled_back":   {"rolled it back", "legacy"},
-	"cutover_settled":       {"Settled: the number records have the new side", "good"},
+	"cutover_settled":       {"Settled: the number records match the routing", "good"},
 	"note":                  {"wrote", ""},
 	"window_closed":         {"The window closed", ""},
 	"native_call":           {"A first call came by the new way", ""},
@@ -47,7 +50,7 @@ var happened = map[string]struct{ text, class string }{
 }
 
 // machines are who did what no person did.
-var machines = map[string]bool{"edges": true, "reconciler": true, "clerk": true, "office": true, "settler": true, "evidence": true, "watch": true, "": true}
+var machines = map[string]bool{"edges": true, "reconciler": true, "clerk": true, "office": true, "settler": true, "evidence": true, "watch": true, "preflight": true, "": true}
 
 // Happened is an entry of the journal in words.
 type Happened struct {
@@ -69,8 +72,8 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 	switch e.Kind {
 	case "watched", "watch_over": // whole sentences, as the page of the cutover has them
 		r.Text += Upper(d.Text)
-		r.Class = map[string]string{"works": "good", "worse": "bad", "one_edge": "bad", "broken": "bad", "not_everywhere": "warn"}[d.Finding]
-	case "note", "ported_unplanned", "auto_rollback", "auto_rollback_done", "auto_rollback_refused", "auto_rollback_failed":
+		r.Class = findingClasses[d.Finding]
+	case "note", "preflight_held", "preflight_failed", "ported_unplanned", "auto_rollback", "auto_rollback_done", "auto_rollback_refused", "auto_rollback_failed":
 		r.Text += ": " + d.Text
 	case "first_call", "first_call_failed":
 		r.Text += ", " + (time.Duration(d.After) * time.Microsecond).Round(time.Millisecond).String() + " after the flip, at " + NameOf(d.Edge)
@@ -78,12 +81,17 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 			r.Text += ": " + Outcome(d.Outcome)
 		}
 		r.Edge, r.Call = NameOf(d.Edge), d.Call
+	case "rehearsed":
+		if d.Failures > 0 {
+			r.Text, r.Class = r.Text+", and the rehearsal failed", "bad"
+		}
 	case "approved":
 		if d.Action == "rollback" {
 			r.Text = "approved a rollback"
 		}
 	case "asked":
-		r.Text = "asked the edges to " + map[string]string{"rollback": "roll it back", "flip": "flip now", "move": "move the flip", "cancel": "cancel the flip", "arm": "arm it"}[d.Action]
+		r.Text = "asked the edges to " + map[string]string{"rollback": "roll it back", "flip": "flip now", "move": "move the flip", "cancel": "cancel the flip", "arm": "arm it",
+			"hold": "hold the flip", "resume": "resume the flip"}[d.Action]
 	}
 	if d.Reason != "" {
 		r.Text += ": " + d.Reason
@@ -96,15 +104,16 @@ func ActionOf(e *admin.JournalEntry) string { return detailOf(e).Action }
 
 // detail is what the entries of many kinds have in their detail.
 type detail struct {
-	Action  string `json:"action"`
-	Reason  string `json:"reason"`
-	Text    string `json:"text"`
-	Edge    string `json:"edge"`
-	Call    string `json:"call"`
-	After   int64  `json:"after_us"`
-	Outcome string `json:"outcome"`
-	Number  string `json:"public_number"`
-	Finding string `json:"finding"`
+	Action   string `json:"action"`
+	Reason   string `json:"reason"`
+	Text     string `json:"text"`
+	Edge     string `json:"edge"`
+	Call     string `json:"call"`
+	After    int64  `json:"after_us"`
+	Outcome  string `json:"outcome"`
+	Number   string `json:"public_number"`
+	Finding  string `json:"finding"`
+	Failures int    `json:"failures"`
 }
 
 func detailOf(e *admin.JournalEntry) (d detail) {

@@ -11,7 +11,7 @@ import (
 )
 
 // How often what seldom changes is read anew. Lint looks at every number, which is much to ask
-// of an edge while it is busy, so that of an armed cutover is read less often.
+// of an edge while it is busy, so that of an armed cutover is read less often while it is clean.
 const (
 	slowEvery = 5 * time.Second
 	lintEvery = time.Minute
@@ -40,7 +40,7 @@ func (k *Known) Read(ctx context.Context, api *client.Client, id string, now tim
 	if k.Order, err = Keep(k.Order)(api.Order(ctx, k.Cutover.Order)); err != nil {
 		return err
 	}
-	if phase := k.Cutover.Phase; !OnSchedule(phase) || (phase == "arming" || phase == "armed") && now.Sub(k.linted) >= lintEvery {
+	if phase := k.Cutover.Phase; !OnSchedule(phase) || (phase == "arming" || phase == "armed") && (k.Lint.Blocking > 0 || now.Sub(k.linted) >= lintEvery) {
 		if k.Lint, err = Keep(k.Lint)(api.Lint(ctx, id)); err != nil {
 			return err
 		}

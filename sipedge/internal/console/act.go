@@ -70,6 +70,9 @@ func carry(ctx context.Context, api *client.Client, id, action string, form func
 		if !r.Passed {
 			return "The rehearsal failed: " + strings.Join(r.Failures, "; "), nil
 		}
+		if r.Untested != "" {
+			return "The rehearsal " + brief.Passed(r.Untested) + ".", nil
+		}
 		return fmt.Sprintf("The rehearsal passed: %s, all as planned.", brief.Counted(right, "answer")), nil
 	case "approve":
 		_, err := api.Approve(ctx, id, admin.Approving{Action: form("for"), Digest: acting.Digest})

@@ -221,8 +221,15 @@ func (p *askPage) propose(x *admin.Proposal, c *admin.Cutover, o *admin.Order, n
 	if c.Return != nil && (x.Action == "rollback" || x.Action == "arm" || x.Action == "flip") {
 		p.Facts = append(p.Facts, fact{"Way back", keptReady(c, x.Action, now), ""})
 	}
+	if brief.AwaitsApproval(c) && x.Action == "arm" {
+		p.Facts = append(p.Facts, fact{"Requested by", c.Requested + "; the approval also arms it", "warn"})
+	}
 	if c.Rehearsed != nil && x.Action == "arm" {
-		p.Facts = append(p.Facts, fact{"Rehearsed", "passed " + brief.SpanText(now.Sub(*c.Rehearsed)) + " ago", "good"})
+		rehearsed := fact{"Rehearsed", "passed " + brief.SpanText(now.Sub(*c.Rehearsed)) + " ago", "good"}
+		if c.Untested != "" {
+			rehearsed.Text, rehearsed.Class = rehearsed.Text+", but "+c.Untested, "warn"
+		}
+		p.Facts = append(p.Facts, rehearsed)
 	}
 	for _, n := range x.Numbers {
 		p.Numbers = append(p.Numbers, brief.Phone(n))

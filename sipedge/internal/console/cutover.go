@@ -115,6 +115,9 @@ func tellAll(n *night) *cutoverPage {
 		State: stateOf(c), Alone: n.Calls.Alone, now: now, drawn: &drawn{},
 		Sides: b.Calls, Alarms: b.Alarms, Todo: b.Todo, Sentence: b.Sentence, Watched: b.Watched, Accepted: b.Accepted, Late: b.Late, Place: brief.PlaceOf(zone),
 	}
+	for _, text := range b.Caveats {
+		p.Accepted = append(p.Accepted, []bit{brief.Strong("warn", "%s", text)})
+	}
 	if brief.Verdict(c).Class == "bad" && brief.DarkOf(n.Edges, sides[1].Word) == "" {
 		// A side that answers and does not work is as urgent as a dark one.
 		p.Alarms, p.Watched = append([][]bit{b.Watched}, b.Alarms...), nil
@@ -129,7 +132,7 @@ func tellAll(n *night) *cutoverPage {
 	p.Edges, p.Lag = edgeRows(n.Edges, c), lagging(n.Edges, c, now)
 	p.Agreed, p.Last = agreements(n, &b), lastCalls(&n.Calls, sides, flip, zone)
 	p.Numbers, p.More = numbersOf(o)
-	if p.Late == "" && (c.Phase == "flipped" || c.Phase == "settled") {
+	if p.Late == "" && !brief.LateFrom(c).IsZero() {
 		p.Late = nobodyLate(n.Networks, sides[0])
 	}
 	var names []string
@@ -198,6 +201,14 @@ func nobodyLate(networks []admin.Network, old side) string {
 }
 
 func stateOf(c *admin.Cutover) bit {
+	switch {
+	case brief.RollingBack(c):
+		return bit{Text: "Rolling back", Class: "warn"}
+	case c.Held != nil:
+		return bit{Text: "Held", Class: "warn"}
+	case brief.AwaitsApproval(c):
+		return bit{Text: "Needs approval", Class: "warn"}
+	}
 	return map[string]bit{
 		"planned": {Text: "Not armed", Class: "warn"}, "arming": {Text: "Being armed", Class: "warn"}, "armed": {Text: "Armed", Class: "good"},
 		"cancelling": {Text: "Being cancelled", Class: "warn"}, "cancelled": {Text: "Cancelled", Class: "soft"}, "flipped": {Text: "Flipped", Class: "good"},
@@ -228,6 +239,9 @@ func deeds(c *admin.Cutover, sides [2]side, by admin.Person, flip, now time.Time
 			} else {
 				d.Label, d.Class = "Review and approve", "main"
 				d.Says = "Somebody other than " + c.Author + ", with the role approver, agrees to exactly this plan."
+				if brief.AwaitsApproval(c) {
+					d.Says += " The approval also arms it."
+				}
 			}
 			if by.Name == c.Author {
 				d.Not = "You wrote this plan. Send this page to somebody who may approve it."
@@ -239,6 +253,9 @@ func deeds(c *admin.Cutover, sides [2]side, by admin.Person, flip, now time.Time
 				d.Says += " at " + at(flip)
 			}
 			d.Says += ". Until then it can be cancelled."
+			if c.Mode == "immediate" {
+				d.Says = numbers + " go to " + sides[1].Name + " within seconds, on every edge."
+			}
 		case "flip":
 			d.Label = "Flip now"
 			d.Says = numbers + " go to " + sides[1].Name + " within seconds, on every edge."

@@ -110,7 +110,7 @@ func TestWhenTheOldSideHadItsLastCall(t *testing.T) {
 	n.had(-30*time.Second, "legacy", admin.CallSecond{Calls: 1, Rescued: 1}) // an exception
 	n.had(-20*time.Second, "speakops", admin.CallSecond{Calls: 2})
 	rows := tell(n, admin.Person{}).Sides
-	if len(rows) != 2 || rows[0].Last != "09:59:58" || rows[1].Last != "10:00:40" {
+	if len(rows) != 3 || rows[0].Last != "09:59:58" || rows[1].Last != "10:00:40" || rows[2].Last != "10:00:30" {
 		t.Errorf("%+v", rows)
 	}
 }

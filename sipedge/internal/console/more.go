@@ -33,6 +33,9 @@ func providerName(name string) string {
 func orderRowOf(o *admin.Order, now time.Time) orderRow {
 	r := orderRow{ID: o.Order, Who: cmp.Or(o.CustomerAssignment, o.Order), State: brief.Plain(o.PortingState), Href: orderPath(o.Order),
 		What: brief.Counted(o.Count, "number") + " from " + providerName(o.LosingProvider) + " to " + providerName(o.GainingProvider)}
+	if o.Kind == "switch" {
+		r.What, r.State = brief.Counted(o.Count, "number")+" in a routing switch", "no port"
+	}
 	if o.Due != nil {
 		r.Due = brief.Dayed(*o.Due, now, time.UTC) + " UTC"
 	}

@@ -63,14 +63,18 @@ func notOffered(c *admin.Cutover, action string) string {
 
 // timeOver says that no flip of a plan can be armed any more.
 func timeOver(c *admin.Cutover) bool {
-	return c.Phase != "settled" && slices.ContainsFunc(c.Next, func(n admin.Next) bool { return strings.HasPrefix(n.Command, "cutoverctl plan ") })
+	return c.Phase != "settled" && slices.ContainsFunc(c.Next, func(n admin.Next) bool {
+		return strings.HasPrefix(n.Command, "cutoverctl reschedule ") || strings.HasPrefix(n.Command, "cutoverctl plan ") // the latter from earlier releases
+	})
 }
 
 // idle is said where nobody can do anything.
 func idle(c *admin.Cutover) string {
 	switch {
 	case timeOver(c):
-		return "Nothing here: the plan needs another time. Write it into the file of the plan, and give that to cutoverctl plan."
+		return "Its time has passed. Set a new one: cutoverctl reschedule " + c.Cutover + " --at TIME"
+	case brief.RollingBack(c):
+		return "Nothing: the rollback takes effect within seconds."
 	case c.Phase == "settled":
 		return "Nothing: it is done."
 	}

@@ -86,6 +86,9 @@ func detailFacts(o *admin.Order, d *order.Details) (rows []detailRow) {
 	if c := d.Contact; c != nil {
 		add("Contact", c.Name+" "+c.Address, "")
 	}
+	for _, n := range o.Notices {
+		rows = append(rows, detailRow{"Warning", []bit{brief.Strong("warn", "%s", brief.Upper(n.Text))}})
+	}
 	add("Part of", string(d.PartOf), orderPath(string(d.PartOf)))
 	var parts []bit
 	for _, id := range o.Parts {

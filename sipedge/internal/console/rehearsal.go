@@ -41,6 +41,8 @@ func tellRehearsal(r *admin.Rehearsal, holds bool, now time.Time) *rehearsalCard
 		c.Verdict = brief.Strong("bad", "It failed %s.", ago)
 	case !holds:
 		c.Verdict = brief.Strong("warn", "It passed %s, and does not count any more: it is too old, or the plan was edited.", ago)
+	case r.Untested != "":
+		c.Verdict = brief.Strong("warn", "It passed %s, but %s.", ago, r.Untested)
 	default:
 		c.Verdict = brief.Strong("good", "It passed %s.", ago)
 	}

@@ -110,7 +110,7 @@ func tellTonight(e *evening, by admin.Person) *tonightPage {
 		away := r.at.Sub(now)
 		live := c.Phase != "settled" && c.Phase != "cancelled" && c.Phase != "rolled_back"
 		switch {
-		case live && (c.Phase == "flipped" || away < 18*time.Hour && away > -6*time.Hour):
+		case live && (c.Phase == "flipped" || c.Held != nil || away < 18*time.Hour && away > -6*time.Hour):
 			p.Now = append(p.Now, r)
 			zones[c.Zone]++
 			if r.Main {
@@ -165,7 +165,12 @@ func rowOf(c *admin.Cutover, o *admin.Order, edges []admin.FleetEdge, by admin.P
 	}
 	if r.at.IsZero() {
 		r.at, r.In = c.Open, "when somebody says so"
-		if c.Mode == "on_evidence" {
+		switch {
+		case c.Held != nil:
+			r.In = "once resumed"
+		case c.Mode == "immediate":
+			r.In = "once armed"
+		case c.Mode == "on_evidence":
 			r.In = "when the evidence says so"
 		}
 		r.At = brief.Dayed(c.Open, now, zone) + " to " + brief.Dayed(c.Close, now, zone) + " " + brief.PlaceOf(zone)
@@ -187,7 +192,11 @@ func rowOf(c *admin.Cutover, o *admin.Order, edges []admin.FleetEdge, by admin.P
 		r.Light = "soft"
 	case "armed", "flipped":
 		holder, verdict := sides[1], brief.Verdict(c)
-		if why := brief.DarkOf(edges, holder.Word); why != "" {
+		if c.Held != nil {
+			r.Light, r.Why, r.Main = "warn", "Held by "+c.Held.By, true
+		} else if brief.RollingBack(c) {
+			r.Light, r.Why = "warn", "Rolling back to "+sides[0].Name
+		} else if why := brief.DarkOf(edges, holder.Word); why != "" {
 			r.Light, r.Why, r.Main = "bad", holder.Name+" is dark: "+why, true
 		} else if verdict.Class == "bad" {
 			r.Light, r.Why, r.Main = "bad", verdict.Text, true
@@ -195,6 +204,10 @@ func rowOf(c *admin.Cutover, o *admin.Order, edges []admin.FleetEdge, by admin.P
 			r.Light, r.Why, r.Main = "bad", brief.Are(missing, "edge")+" not ready", true
 		} else if verdict.Class == "warn" {
 			r.Light, r.Why = "warn", verdict.Text
+		} else if c.Phase == "flipped" && c.FirstCall != nil && c.FirstCall.Failed != "" {
+			r.Light, r.Why = "warn", "Flipped, and no call has been answered yet"
+		} else if c.E911Open {
+			r.Light, r.Why = "warn", r.Why+", but E911 is not confirmed"
 		}
 	}
 	return r
@@ -212,6 +225,9 @@ func nextOf(c *admin.Cutover, by admin.Person) (why, button string) {
 		case "approve":
 			return "Waits for approval by a second person", "Review"
 		case "arm":
+			if !approved(c, "arm") {
+				return "Not armed yet", "Arm"
+			}
 			return "Approved, and not armed yet", "Arm"
 		}
 	}
