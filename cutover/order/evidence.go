@@ -159,7 +159,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 		return "seen after the window closed"
 	case !numbers.Has(s.PublicNumber):
 		return s.PublicNumber.String() + " is not in the order"
-	case s.Kind == ProviderWebhook && r.Webhook:
+	case s.Kind == ProviderWebhook && r.Webhook, s.Kind == PortabilityLookup:
 		return ""
 	case s.Kind == RoutingNumber && r.RoutingNumber != nil, s.Kind == NativeIngress && r.NativeIngress != nil:
 	default:
@@ -197,13 +197,19 @@ func remember(all []Sighting, s Sighting) []Sighting {
 // met holds the sightings against every rule the plan has, looking back from at.
 func (t *Tally) met(r *Rules, at time.Time) (bool, string) {
 	holds, rules, why := 0, 0, ""
+	// Portability data is the record of a port, so it stands in for any rule. Only a plan that needs
+	// all of its rules still waits for native calls.
+	lookedUp := slices.ContainsFunc(t.Sightings, func(s Sighting) bool { return s.Kind == PortabilityLookup })
+	if lookedUp {
+		why = "lookup: the numbers have moved to the gaining carrier"
+	}
 	try := func(kind SignalKind, need Threshold) {
 		rules++
 		originators, numbers, seen := t.count(kind, at.Add(-need.Within.Duration()))
 		if seen {
 			need.Originators = max(need.Originators, leastOriginators)
 		}
-		if originators >= need.Originators && numbers >= need.Numbers {
+		if originators >= need.Originators && numbers >= need.Numbers || lookedUp && (kind != NativeIngress || r.Need != NeedAll) {
 			holds++
 		}
 		if why != "" {

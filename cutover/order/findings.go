@@ -124,6 +124,14 @@ var catalogue = []Known{
 	{"carriers_mixed", Warning, "the numbers lie with several carriers"},
 	{"override_in_window", Warning, "an override rules a number during the window, whatever the timeline says"},
 
+	// Number portability data.
+	{"lookup_incomplete", Warning, "a portability lookup has failed or has not finished"},
+	{"lookup_carrier_differs", Warning, "the portability data names a carrier other than the losing provider"},
+	{"lookup_carriers_mixed", Warning, "the portability data shows the numbers on several networks"},
+	{"lookup_recent_port", Warning, "a number was ported less than 30 days ago"},
+	{"lookup_lrn_not_pinned", Warning, "an rn_pinned route does not use the number's LRN from before the port"},
+	{"lookup_cannot_prove", Warning, "the port will not be visible in the portability data"},
+
 	// The way.
 	{"route_missing", Error, "a side has no route, or one that is not its own"},
 	{"no_healthy_gateway", Error, "an edge has no living gateway on a side"},

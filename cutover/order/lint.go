@@ -33,6 +33,7 @@ type Facts struct {
 	SpeakOps routing.RouteID
 
 	Binding *Binding // as the gaining carrier reports it; nil if it does not
+	Lookups *Lookups // nil without a lookup source
 
 	AcceptedWarnings []string // for every cutover of the site
 
@@ -81,6 +82,7 @@ func Lint(o *Order, p *Plan, f *Facts) Report {
 	l.binding()
 	l.billing()
 	l.numbers()
+	l.lookups()
 	l.siblings()
 	l.blocks()
 	l.ways()

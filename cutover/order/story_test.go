@@ -202,6 +202,9 @@ func (s *story) line(line string) ([]string, error) {
 	case word == "binding":
 		s.f.Binding = new(Binding)
 		return nil, json.Unmarshal([]byte(rest), s.f.Binding)
+	case word == "lookups":
+		s.f.Lookups = new(Lookups)
+		return nil, json.Unmarshal([]byte(rest), s.f.Lookups)
 	case facts[word] != nil:
 		return nil, facts[word](strings.Fields(line))
 	case word == "now":

@@ -96,6 +96,9 @@ const (
 	ProviderWebhook SignalKind = "provider_webhook" // the provider's signed word that the port is done
 	RoutingNumber   SignalKind = "routing_number"   // an INVITE that carried rn, or npdi without rn
 	NativeIngress   SignalKind = "native_ingress"   // a call for the number that nobody forwarded
+
+	// PortabilityLookup is a confirmed move to the gaining carrier in the portability data.
+	PortabilityLookup SignalKind = "lookup"
 )
 
 func (Kind) words() []string  { return []string{"port_in", "port_out", "switch"} }
@@ -118,7 +121,7 @@ func (Role) words() []string     { return []string{"viewer", "operator", "approv
 func (Action) words() []string   { return []string{"arm", "rollback"} }
 func (Severity) words() []string { return []string{"error", "warning"} }
 func (SignalKind) words() []string {
-	return []string{"provider_webhook", "routing_number", "native_ingress"}
+	return []string{"provider_webhook", "routing_number", "native_ingress", "lookup"}
 }
 
 // worded is a type of this vocabulary.

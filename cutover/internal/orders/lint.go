@@ -42,6 +42,8 @@ type Linter struct {
 	InCutover func(routing.PublicNumber) (cutover.ID, bool)
 	// Binding returns where an order's carrier will deliver its calls. It may be nil.
 	Binding func(context.Context, order.ID) (*order.Binding, error)
+	// Lookups returns the portability data for an order. It may be nil.
+	Lookups func(context.Context, *order.Order, *order.Plan) (*order.Lookups, error)
 
 	// AcceptedWarnings returns the warnings that the site has accepted for every cutover.
 	AcceptedWarnings func() []string
@@ -54,6 +56,9 @@ func (l *Linter) Lint(ctx context.Context, o *order.Order, p *order.Plan) (order
 	facts, err := l.facts(ctx, o)
 	if err == nil && l.Binding != nil {
 		facts.Binding, err = l.Binding(ctx, o.ID)
+	}
+	if err == nil && l.Lookups != nil {
+		facts.Lookups, err = l.Lookups(ctx, o, p)
 	}
 	if err != nil {
 		return order.Report{}, err
