@@ -32,7 +32,7 @@ var floors = [][]string{
 	{"cutover/internal/docstore"},
 	{"cutover/internal/orders"},
 	{"cutover/internal/change"},
-	{"cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor"},
+	{"cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor", "cutover/internal/lookup"},
 	{"cutover/runner/office"},
 	{"sipedge"},
 	{"cmd", "integration"},
@@ -44,7 +44,7 @@ var quietPackages = []string{"routing", "routing/e164", "routing/internal/sheet"
 
 // Rooms of quiet packages that talk to Redis, the disk or the clock.
 var outerRooms = []string{"routing/feed", "ratelimit/shared", "cutover/clock", "cutover/ledger", "cutover/runner", "cutover/internal/atomicfile", "cutover/internal/webhook", "cutover/internal/carrier/fetch",
-	"cutover/internal/docstore", "cutover/internal/orders", "cutover/internal/change", "cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor"}
+	"cutover/internal/docstore", "cutover/internal/orders", "cutover/internal/change", "cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor", "cutover/internal/lookup"}
 
 // What a quiet package does not import, and why.
 var loud = map[string]string{
