@@ -26,6 +26,7 @@ func (c *checker) all() {
 	c.defaults()
 	c.timing()
 	c.carriers()
+	c.lookups()
 	c.customers()
 	c.limits()
 	c.media()

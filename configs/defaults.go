@@ -25,6 +25,7 @@ func Default() *Edge {
 			PrepareTimeout: 5 * time.Second, SettleGrace: 24 * time.Hour, RequireSecondPerson: true, Preflight: "page",
 		},
 		Carriers: Carriers{Poll: 5 * time.Minute},
+		Lookups:  Lookups{Poll: 30 * time.Second, Recheck: 24 * time.Hour, Quiet: 30 * time.Minute, PerOrder: 100},
 		Limits: Limits{
 			SetupDeadline:   180 * time.Second,
 			MaxCallDuration: 4 * time.Hour,
@@ -76,6 +77,8 @@ func (d *decoder) prefill(n *yaml.Node, v reflect.Value) {
 		*p = defaultRoute()
 	case *Gateway:
 		*p = presetGateway(scalarAt(n, "platform"))
+	case *LookupSource:
+		*p = LookupSource{Rate: 5, DailyBudget: 2000, Timeout: 5 * time.Second}
 	case *Profile:
 		*p = baseOf(scalarAt(n, "name"), scalarAt(n, "base"))
 	}

@@ -258,6 +258,27 @@ carriers:                             # port orders that cutoverctl orders impor
   #     zone: America/Chicago         # of its dates; default: that of its port desk
   #     states: { "on hold": exception }   # what the carrier's own names of order states mean, beside the known ones
 
+lookups:                              # number portability data: which network serves a number
+  poll: 30s                           # between lookups during the window of an on_evidence cutover
+  recheck: 24h                        # between lookups of each of our numbers, to detect port-outs; 0s turns this off
+  quiet: 30m                          # a busy number without a call for this long is rechecked at once; 0s turns this off
+  per_order: 100                      # how many numbers of an order are looked up before its port; larger orders are sampled
+  providers: []                       # SPIDs and LRNs by the names in orders and records: [ { name: north, spids: [ "1234" ], lrns: [ "+12025559000" ] } ]
+  sources: []                         # none, so nothing is looked up; or, in order of preference:
+  # sources:
+  #   - type: telnyx                  # or http, sip_redirect
+  #     name: telnyx                  # default: the type
+  #     token: "file:telnyx.key"      # http and telnyx: a bearer token
+  #     rate: 5                       # lookups per second, for all edges together
+  #     daily_budget: 2000            # lookups per UTC day, for all edges together
+  #     timeout: 5s
+  #   - type: http                    # optionally with token, or username and password
+  #     url: "https://lrn.example.net/?key=${LRN_KEY}&tn={number}"   # for telnyx: replaces the base URL of the API
+  #     fields: { lrn: lrn, spid: spid, carrier: lec, ported_at: activation }
+  #   - type: sip_redirect            # optionally with username and password
+  #     uri: "sip:lrn.example.net"
+  #     from: "+12025550199"          # the caller ID; default: anonymous
+
 customers:                            # hear how their port orders stand, where cutoverctl orders contact gave an address
   webhook: { url: "" }                # takes the messages, since the edge sends no mail: { url: "https://...", secret: "file:..." }
   templates: {}                       # the usual ones; or files of one's own: { sign: sign.txt, submitted: ..., date: ..., refused: ..., done: ... }

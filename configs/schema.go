@@ -24,6 +24,7 @@ type Edge struct {
 	Clock     Clock     `yaml:"clock"`
 	Cutover   Cutover   `yaml:"cutover"`
 	Carriers  Carriers  `yaml:"carriers"`
+	Lookups   Lookups   `yaml:"lookups"`
 	Customers Customers `yaml:"customers"`
 	Limits    Limits    `yaml:"limits"`
 	Media     Media     `yaml:"media"`

@@ -50,6 +50,7 @@ type commands struct {
 	History  historyCmd  `cmd:"" help:"The orders that a number is or was in, and what happened to them."`
 	Explain  explainCmd  `cmd:"" help:"Where would this call go, why, and what would change the answer?"`
 	Numbers  numbersCmd  `cmd:"" help:"Look at number records, and edit them where the edge may."`
+	Lookup   lookupCmd   `cmd:"" help:"Look up the LRN, carrier and last port of numbers."`
 	LogLevel logLevelCmd `cmd:"" help:"Show or set what the edge's log tells."`
 	Calls    callsCmd    `cmd:"" help:"Calls of late: who, where to, why, and what became of them."`
 	Ladder   ladderCmd   `cmd:"" help:"What crossed the wire for one call, and what was decided in between."`

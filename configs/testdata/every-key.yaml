@@ -51,6 +51,11 @@ carriers:
               { name: bandwidth, account: "9900000", client_id: CLI-1, client_secret: "file:/webhook.secret", token_url: "https://auth.example.net/token",
                 auto_import: true, connections: [ "317771" ] },
               { name: telnyx, portal: "https://portal.example.net/#/orders/{id}", username: api, password: "file:/webhook.secret" } ]
+lookups:
+  providers: [ { name: north, spids: [ "1234" ], lrns: [ "+12025559000" ] } ]
+  sources: [ { type: telnyx, url: "https://lookup.example.net/v2", token: "file:/webhook.secret", rate: 2, daily_budget: 500, timeout: 3s },
+             { name: vendor, type: http, url: "https://lrn.example.net/?key=${PASSWORD}&tn={digits}", fields: { lrn: lrn } },
+             { type: sip_redirect, uri: "sip:lrn.example.net", from: "+12025550199", username: edge, password: "file:/webhook.secret" } ]
 customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt } }
 limits: { shared: true, blocked_callers: [ "+12025550199", "+675*" ] }
 admin: { listen: "192.0.2.1:8080", tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt }, insecure: true, oidc: { issuer: "https://id.example.net", client_id: sipedge, client_secret: "file:/sentinel.password" },

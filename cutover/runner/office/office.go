@@ -11,6 +11,7 @@ import (
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
 	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/lookup"
 	"github.com/speakops/sipedge/cutover/internal/monitor"
 	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/internal/portouts"
@@ -20,7 +21,7 @@ import (
 
 // Lasting are the kinds of documents that every edge copies to its disk and that a backup holds.
 // Orders come last, so that a restored order finds its plan.
-var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "customer_accounts", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "orders"}
+var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "customer_accounts", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "lookup_surveys", "orders"}
 
 // Office is the porting service of one edge. It is safe for concurrent use.
 type Office struct {
@@ -45,6 +46,7 @@ type Office struct {
 	preflight *monitor.Preflight
 
 	portOuts *portouts.Service
+	lookups  *lookup.Service
 
 	accounts *carriersync.Accounts
 	links    *carriersync.Links
@@ -96,10 +98,12 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 		Policy: func() order.Policy { return f.changes.Rules().Policy }, Interval: o.Every})
 	f.carriers = carriersync.New(store, carriersync.Config{Accounts: f.accounts, Links: f.links, Orders: f.orders, Records: f.records, Table: o.Table, Cutovers: f.changes,
 		Evidence: f.evidence, PortOuts: f.portOuts, Fleet: o.Runner, PollInterval: orDefault(o.CarrierPoll, 5*time.Minute)})
+	f.lookups = lookup.New(store, lookup.Config{Ledger: o.Chain, Table: o.Table, Orders: f.orders.Orders(), PortOuts: f.portOuts.Requests(), Cutovers: f.changes, Evidence: f.evidence})
+	f.linter.Lookups = f.lookups.Facts
 
 	f.changes.OnRearm(f.evidence.Forget)
 	f.orders.OnDeletePlan(f.changes.Forget, f.rehearser.Forget, f.evidence.Forget, f.settler.Forget, f.judge.Forget, f.carriers.ForgetActivation)
-	f.orders.OnDeleteOrder(f.portOuts.Forget, f.links.Forget)
+	f.orders.OnDeleteOrder(f.portOuts.Forget, f.links.Forget, f.lookups.Forget)
 
 	f.Adjust(o.SecondPerson, o.SettleGrace)
 	return f, errors.Join(f.SetCarriers(o.Carriers), f.SetMessages(o.Messages))
@@ -110,19 +114,19 @@ func (f *Office) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	wg.Go(func() { f.carriers.FetchNotified(ctx) })
-	return f.store.Run(ctx,
+	return f.store.Run(ctx, append(f.lookups.Workers(),
 		f.store.Copier(f.opts.Runner, Lasting), f.journalWorker(),
 		f.rehearser.Worker(), f.orders.Messenger().Worker(),
 		f.sweeper.Worker(), f.settler.Worker(),
 		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(), f.preflight.Worker(),
 		f.portOuts.Worker(),
-		f.carriers.NewPoller().Worker(), f.carriers.Importer(), f.carriers.ActivationWorker())
+		f.carriers.NewPoller().Worker(), f.carriers.Importer(), f.carriers.ActivationWorker())...)
 }
 
 // Resources returns what the office adds to the admin API.
 func (f *Office) Resources() []admin.Resource {
 	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
-		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f)}
+		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f), admin.LookupsBy(f)}
 }
 
 // Adjust changes Options.SecondPerson and Options.SettleGrace.

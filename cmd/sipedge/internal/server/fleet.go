@@ -91,7 +91,7 @@ func (m *member) openOffice(cfg *configs.Edge, table *routing.Table, writer *fee
 	}
 	m.office.SetSite(cfg.Cutover.AcceptedWarnings, cfg.Cutover.Preflight == "hold")
 	m.tracker.SetMonitor(m.office)
-	return nil
+	return m.office.SetLookups(lookupsOf(cfg))
 }
 
 // fillHeartbeat adds the state of the proxy and the porting service to a heartbeat.

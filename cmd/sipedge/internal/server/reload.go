@@ -100,6 +100,9 @@ func (r *reloader) reload(ctx context.Context) (cfg *configs.Edge, waiting []str
 	if !reflect.DeepEqual(old.Carriers.Accounts, cfg.Carriers.Accounts) {
 		err = r.office.SetCarriers(carriersOf(cfg))
 	}
+	if !reflect.DeepEqual(old.Lookups, cfg.Lookups) {
+		err = errors.Join(err, r.office.SetLookups(lookupsOf(cfg)))
+	}
 	err = errors.Join(err, r.office.SetMessages(messages))
 	if !reflect.DeepEqual(old.Cutover.Webhooks, cfg.Cutover.Webhooks) {
 		err = errors.Join(err, r.runner.SetWebhooks(ctx, journalWebhooks(cfg)))

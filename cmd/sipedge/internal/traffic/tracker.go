@@ -39,6 +39,7 @@ type Monitor interface {
 	Seen(ctx context.Context, cutover string, s order.Signal) error
 	Unplanned(ctx context.Context, n routing.PublicNumber, known bool, networks []string) error
 	UnplannedPorts() []office.UnplannedPort
+	CountCall(n routing.PublicNumber, at time.Time)
 
 	HasTestCalls() bool
 	IsTestCall(call string) bool
@@ -109,6 +110,7 @@ func (t *Tracker) OnCall(l sipedge.CallLine) {
 		t.totals.refused.Add(1)
 	case l.Decision.Authority == routing.SpeakOps:
 		t.totals.speakops.Add(1)
+		(*t.monitor.Load()).CountCall(l.To, l.At)
 	default:
 		t.totals.legacy.Add(1)
 	}
