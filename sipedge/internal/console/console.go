@@ -97,6 +97,8 @@ func New(o Options) (*Console, error) {
 		"GET /console/numbers/{number}":             c.number,
 		"POST /console/numbers/{number}":            c.override,
 		"POST /console/numbers/{number}/test":       c.testCall,
+		"POST /console/numbers/{number}/lookup":     c.applyLookup,
+		"POST /console/lookup":                      c.lookUp,
 		"GET /console/orders":                       c.orders,
 		"GET /console/orders/{order}":               c.order,
 		"POST /console/orders/{order}/{answer}":     c.answerPortOut,
