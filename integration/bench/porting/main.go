@@ -215,6 +215,7 @@ func (r *report) compare(what string, m, n int, small, large *costs, maxRatio fl
 	row("arming: kB to Redis", small.arm[kBToRedis], large.arm[kBToRedis], false)
 	row("arming: kB from Redis", small.arm[kBFromRedis], large.arm[kBFromRedis], false)
 	row("arming: median ms until armed", small.armWait, large.armWait, false)
+	rows("recent lists", small.list, large.list, history)
 	most := max(small.idle[commands], large.idle[commands])
 	fmt.Fprintf(r.w, "idle second: most Redis commands\t\t%.0f\t\t%s\t\n\n", most, r.verdict(most, maxIdleCommands))
 	_ = r.w.Flush()

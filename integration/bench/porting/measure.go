@@ -105,10 +105,10 @@ func (f *fleet) quiesce(ctx context.Context) error {
 
 // costs are the measurements of one scenario.
 type costs struct {
-	idle      usage   // per second
-	plan, arm usage   // per operation, above the idle cost
-	start     usage   // CPU time of one edge, until startWindow after it is ready
-	armWait   float64 // median milliseconds from the request until every edge has the revision
+	idle            usage   // per second
+	plan, arm, list usage   // per operation, above the idle cost
+	start           usage   // CPU time of one edge, until startWindow after it is ready
+	armWait         float64 // median milliseconds from the request until every edge has the revision
 }
 
 const (
@@ -151,6 +151,20 @@ func (f *fleet) costs(ctx context.Context, blocks []block, idleFor time.Duration
 		return c, err
 	}
 	c.armWait = medianMillis(waits)
+
+	if err := f.listRecent(ctx); err != nil { // the first list after a start also reads the IDs of the history
+		return c, err
+	}
+	const listsPerSample = 10 // one is too cheap to tell from the idle cost
+	if c.list, err = each(func(block) (err error) {
+		for range listsPerSample {
+			err = errors.Join(err, f.listRecent(ctx))
+		}
+		return err
+	}); err != nil {
+		return c, err
+	}
+	c.list = c.list.per(listsPerSample)
 
 	f.edges[2].Stop()
 	if err := errors.Join(f.startEdges(ctx), sleep(ctx, startWindow)); err != nil {

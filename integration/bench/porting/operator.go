@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log"
 	"slices"
 	"strings"
 	"time"
@@ -122,9 +123,21 @@ func (f *fleet) waitForPhase(ctx context.Context, b block, phase string) error {
 	})
 }
 
+// listRecent reads the lists that the console's Tonight page polls.
+func (f *fleet) listRecent(ctx context.Context) error {
+	since := time.Now().AddDate(0, 0, -7)
+	_, err := f.api[0].RecentCutovers(ctx, since)
+	if err == nil {
+		_, err = f.api[0].RecentOrders(ctx, since)
+	}
+	return err
+}
+
 // expect checks that the edges report n cutovers in a phase, and so have accepted what was seeded.
 func (f *fleet) expect(ctx context.Context, phase string, n int) error {
+	began := time.Now()
 	all, err := f.api[0].Cutovers(ctx)
+	log.Printf("the first full list of %d cutovers took %.1f s", len(all), time.Since(began).Seconds())
 	all = slices.DeleteFunc(all, func(c admin.Cutover) bool { return c.Phase != phase })
 	if err == nil && len(all) != n {
 		err = fmt.Errorf("%d cutovers are %s, want %d", len(all), phase, n)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"os"
 	"path/filepath"
 	"slices"
@@ -154,7 +155,9 @@ func (f *fleet) copyBlock(ctx context.Context, template block, blocks []block) e
 	if err := f.startEdges(ctx); err != nil {
 		return err
 	}
-	return f.waitForCatchUp(ctx, s.Generation.Number+1)
+	u, err := f.measure(ctx, 0, func() error { return f.waitForCatchUp(ctx, s.Generation.Number+1) })
+	log.Printf("indexing and copying %d orders took %.1f s of CPU time", len(blocks), u[cpuMillis]/1e3)
+	return err
 }
 
 // aged returns a stored document as it is a year after its last write. By then the watch that
