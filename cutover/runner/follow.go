@@ -53,6 +53,7 @@ func (d *driver) resume() error {
 	}
 	e, err := cutover.Replay(d.storage.entries)
 	if err == nil {
+		d.storage.unpack(e.Floors)
 		err = d.publish(cutover.Publish{Pair: e.Pair, Floors: e.Floors, Serving: e.Serves()})
 	}
 	if err != nil {
@@ -227,6 +228,9 @@ func (d *driver) compact() {
 	if now := d.edge.Pair.Committed; d.edge.Idle() && d.inspect == nil && now != d.shed {
 		d.storage.shed(&d.edge)
 		d.shed = now
+		if err := d.storage.repack(d.edge.Floors); err != nil {
+			d.said.once(d.log, packFile, err)
+		}
 	}
 	if !d.storage.needsCompaction() || !d.edge.Idle() {
 		return

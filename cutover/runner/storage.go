@@ -30,6 +30,8 @@ type storage struct {
 	compacted journal.Stats // size after the last compaction
 	hasDeltas bool          // the journal has entries that earlier releases cannot read
 
+	packed map[cutover.ListID]bool // the lists in the pack
+
 	fsync pace // of making an entry durable
 
 	mu    sync.Mutex
