@@ -37,13 +37,14 @@ const (
 const fewLive = 30
 
 type options struct {
-	Live     int           `default:"1000" help:"Live cutovers to compare with 30; 0 skips this part."`
-	Finished int           `default:"30000" help:"Finished orders to compare with an empty system; 0 skips this part."`
-	Samples  int           `default:"10" help:"Plans and armings in each scenario."`
-	Idle     time.Duration `default:"10s" help:"Duration of each idle measurement."`
-	Edge     string        `env:"SIPEDGE_BIN" type:"path" help:"The sipedge binary; by default it is built."`
-	Baseline string        `type:"existingfile" help:"The sipedge binary of an earlier release with which to compare the time from a change to its effect."`
-	Dir      string        `type:"path" help:"An empty directory in which to keep data and logs."`
+	Live      int           `default:"1000" help:"Live cutovers to compare with 30; 0 skips this part."`
+	Finished  int           `default:"30000" help:"Finished orders to compare with an empty system; 0 skips this part."`
+	Operators int           `default:"10" help:"Operators who arm at the same time; 0 skips this part."`
+	Samples   int           `default:"10" help:"Plans and armings in each scenario."`
+	Idle      time.Duration `default:"10s" help:"Duration of each idle measurement."`
+	Edge      string        `env:"SIPEDGE_BIN" type:"path" help:"The sipedge binary; by default it is built."`
+	Baseline  string        `type:"existingfile" help:"The sipedge binary of an earlier release with which to compare the time from a change to its effect."`
+	Dir       string        `type:"path" help:"An empty directory in which to keep data and logs."`
 }
 
 // Validate implements kong.Validatable.
@@ -53,6 +54,8 @@ func (o *options) Validate() error {
 		return fmt.Errorf("--samples must be between 1 and %d", fewLive-1)
 	case o.Live != 0 && (o.Live < fewLive+o.Samples || o.Live > cutover.MaxCutovers):
 		return fmt.Errorf("--live must be 0, or between %d and %d", fewLive+o.Samples, cutover.MaxCutovers)
+	case o.Operators < 0 || o.Operators > 100:
+		return errors.New("--operators must be between 0 and 100")
 	case o.Finished < 0 || o.Finished > 500_000 || o.Idle <= 0:
 		return errors.New("--finished must be between 0 and 500000, and --idle must be positive")
 	}
@@ -91,6 +94,11 @@ func (o *options) run(ctx context.Context, w io.Writer) (err error) {
 			return err
 		}
 		r.compare("finished orders", 0, o.Finished, &empty, &full, maxFinishedRatio, true)
+	}
+	if o.Operators > 0 {
+		if err := o.armConcurrently(ctx, r); err != nil {
+			return err
+		}
 	}
 	if o.Baseline != "" {
 		if err := o.compareLatency(ctx, r); err != nil {
@@ -212,8 +220,8 @@ func (r *report) compare(what string, m, n int, small, large *costs, maxRatio fl
 	rows("plan", small.plan, large.plan, history)
 	rows("arming", small.arm, large.arm, true)
 	row("arming: kB of journals", small.arm[kBJournal], large.arm[kBJournal], true)
-	row("arming: kB to Redis", small.arm[kBToRedis], large.arm[kBToRedis], false)
-	row("arming: kB from Redis", small.arm[kBFromRedis], large.arm[kBFromRedis], false)
+	row("arming: kB to Redis", small.arm[kBToRedis], large.arm[kBToRedis], true)
+	row("arming: kB from Redis", small.arm[kBFromRedis], large.arm[kBFromRedis], true)
 	row("arming: median ms until armed", small.armWait, large.armWait, false)
 	rows("recent lists", small.list, large.list, history)
 	most := max(small.idle[commands], large.idle[commands])

@@ -152,13 +152,10 @@ func (f *fleet) costs(ctx context.Context, blocks []block, idleFor time.Duration
 	}
 	c.armWait = medianMillis(waits)
 
-	if err := f.listRecent(ctx); err != nil { // the first list after a start also reads the IDs of the history
-		return c, err
-	}
 	const listsPerSample = 10 // one is too cheap to tell from the idle cost
 	if c.list, err = each(func(block) (err error) {
 		for range listsPerSample {
-			err = errors.Join(err, f.listRecent(ctx))
+			err = errors.Join(err, f.listRecent(ctx, 0))
 		}
 		return err
 	}); err != nil {

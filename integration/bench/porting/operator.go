@@ -75,22 +75,32 @@ func (f *fleet) acceptWarnings(ctx context.Context, b block) error {
 	return err
 }
 
-// act reads the proposal for an action and performs it, as cutoverctl does.
-func (f *fleet) act(ctx context.Context, b block, action string) error {
-	return retry(ctx, action+" "+b.cutover(), func() error {
-		p, err := f.api[0].Proposal(ctx, b.cutover(), action, "")
-		if err != nil {
-			return err
-		}
-		if len(p.Hinders) > 0 {
-			return errors.Join(errors.New(strings.Join(p.Hinders, "; ")), f.acceptWarnings(ctx, b))
-		}
-		changed, err := f.api[0].Act(ctx, b.cutover(), action, admin.Acting{Digest: p.Digest})
-		if err == nil && changed.State != "committed" {
-			err = errors.New(changed.Says)
-		}
+// propose reads the proposal for an action from an edge and returns its digest. If anything blocks
+// the action, it accepts the warnings for the next attempt and fails.
+func (f *fleet) propose(ctx context.Context, edge int, b block, action string) (string, error) {
+	p, err := f.api[edge].Proposal(ctx, b.cutover(), action, "")
+	if err == nil && len(p.Hinders) > 0 {
+		err = errors.Join(errors.New(strings.Join(p.Hinders, "; ")), f.acceptWarnings(ctx, b))
+	}
+	return p.Digest, err
+}
+
+// actOnce reads the proposal for an action and performs it, as cutoverctl does.
+func (f *fleet) actOnce(ctx context.Context, edge int, b block, action string) error {
+	digest, err := f.propose(ctx, edge, b, action)
+	if err != nil {
 		return err
-	})
+	}
+	changed, err := f.api[edge].Act(ctx, b.cutover(), action, admin.Acting{Digest: digest})
+	if err == nil && changed.State != "committed" {
+		err = errors.New(changed.Says)
+	}
+	return err
+}
+
+// act repeats an action until it succeeds.
+func (f *fleet) act(ctx context.Context, b block, action string) error {
+	return retry(ctx, action+" "+b.cutover(), func() error { return f.actOnce(ctx, 0, b, action) })
 }
 
 // settle takes an armed cutover through its flip until it has settled.
@@ -123,12 +133,13 @@ func (f *fleet) waitForPhase(ctx context.Context, b block, phase string) error {
 	})
 }
 
-// listRecent reads the lists that the console's Tonight page polls.
-func (f *fleet) listRecent(ctx context.Context) error {
+// listRecent reads the lists that the console's Tonight page polls. The first call after a start also
+// reads the IDs of the history.
+func (f *fleet) listRecent(ctx context.Context, edge int) error {
 	since := time.Now().AddDate(0, 0, -7)
-	_, err := f.api[0].RecentCutovers(ctx, since)
+	_, err := f.api[edge].RecentCutovers(ctx, since)
 	if err == nil {
-		_, err = f.api[0].RecentOrders(ctx, since)
+		_, err = f.api[edge].RecentOrders(ctx, since)
 	}
 	return err
 }

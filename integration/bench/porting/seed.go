@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"log"
 	"os"
@@ -148,14 +147,17 @@ func (f *fleet) copyBlock(ctx context.Context, template block, blocks []block) e
 			return err
 		}
 	}
-	// The copies bypassed the document index. Edges rebuild it in a new generation.
-	if _, err := f.ledger.Begin(ctx, s.Generation.Number+1, s.Generation, s.Life); err != nil {
-		return err
+	// The copies bypassed the document index. An edge rebuilds it if its own copy of the documents
+	// has no checkpoint, as after an upgrade.
+	for i := range f.edges {
+		if err := os.RemoveAll(f.documentsFile(i)); err != nil {
+			return err
+		}
 	}
 	if err := f.startEdges(ctx); err != nil {
 		return err
 	}
-	u, err := f.measure(ctx, 0, func() error { return f.waitForCatchUp(ctx, s.Generation.Number+1) })
+	u, err := f.measure(ctx, 0, func() error { return f.waitForCatchUp(ctx) })
 	log.Printf("indexing and copying %d orders took %.1f s of CPU time", len(blocks), u[cpuMillis]/1e3)
 	return err
 }
@@ -170,25 +172,25 @@ func aged(kind, stored string) string {
 	return fmt.Sprintf("%d\n%s", time.Now().AddDate(-1, 0, 0).UnixMicro(), text)
 }
 
-// waitForCatchUp waits until the documents of a generation are indexed and on every edge's disk.
-func (f *fleet) waitForCatchUp(ctx context.Context, generation uint64) error {
-	return retry(ctx, "wait for the edges to index and copy the documents", func() error {
-		if indexed, _ := f.rdb.HGet(ctx, chainKey+"state", "doc_indexed_generation").Uint64(); indexed != generation {
-			return errors.New("the index is incomplete")
-		}
-		for i := range f.edges {
-			file, err := os.Open(filepath.Join(f.dataDir(i), "cutover", "documents.json"))
-			if err != nil {
-				return err
+func (f *fleet) documentsFile(edge int) string {
+	return filepath.Join(f.dataDir(edge), "cutover", "documents.json")
+}
+
+// waitForCatchUp waits until every edge has indexed and copied the documents, and has read the
+// changes that indexing published.
+func (f *fleet) waitForCatchUp(ctx context.Context) error {
+	for i := range f.edges {
+		err := retry(ctx, "wait for the edges to index and copy the documents", func() error {
+			if file, err := os.Stat(f.documentsFile(i)); err != nil || file.Size() == 0 {
+				return fmt.Errorf("edge %d has no copy", i+1)
 			}
-			var copied uint64
-			_, err = fmt.Fscanf(file, `{"generation":%d`, &copied)
-			if err = errors.Join(err, file.Close()); err != nil || copied != generation {
-				return cmp.Or(err, fmt.Errorf("the copy of edge %d is from generation %d", i+1, copied))
-			}
+			return f.listRecent(ctx, i)
+		})
+		if err != nil {
+			return err
 		}
-		return nil
-	})
+	}
+	return nil
 }
 
 func renamer(from, to block) *strings.Replacer {
