@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
-	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
 	"github.com/speakops/sipedge/cutover/internal/change"
@@ -15,7 +13,6 @@ import (
 	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
-	"github.com/speakops/sipedge/cutover/runner"
 )
 
 const (
@@ -26,14 +23,6 @@ const (
 // Activation is a stored request that a carrier activate the numbers of the cutover with the same
 // ID. The cutover flips when the carrier shows a number as active, not when it accepts the request.
 type Activation = docstore.Doc[carrier.Activation]
-
-// Activations returns read access to the activations, by cutover.
-func (s *Service) Activations() docstore.Reader[carrier.Activation] { return s.activations.Reader() }
-
-// ForgetActivation deletes the activation of a cutover.
-func (s *Service) ForgetActivation(ctx context.Context, id string) error {
-	return s.activations.Purge(ctx, id)
-}
 
 // Activate has the carrier activate the numbers of an armed cutover at the given time, or now if
 // when is empty.
@@ -126,23 +115,12 @@ func (s *Service) flipBlocker(ctx context.Context, st *change.State) (string, er
 		return fmt.Sprintf("the carrier is not asked to activate cutover %s because %s has held it; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
-	missing := missingMembers(&st.Status, beats)
+	missing := orders.MissingMembers(&st.Status, beats)
 	if err != nil || len(missing) == 0 {
 		return "", err
 	}
 	return fmt.Sprintf("the carrier is not asked to activate cutover %s because edge %s is not responding and no flip can be agreed without it; start it, or if it is permanently stopped: %s",
-		st.ID(), missing[0].Name(), missing[0].OffCommand()), nil
-}
-
-// missingMembers returns the live members without a recent heartbeat.
-func missingMembers(status *ledger.Status, beats []runner.Beat) []cutover.MemberID {
-	return slices.DeleteFunc(orders.LiveMembers(status), func(m cutover.MemberID) bool {
-		last := status.Since // every member acknowledged the committed revision
-		if i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m }); i >= 0 {
-			last = beats[i].At
-		}
-		return status.Now.Sub(last) <= runner.Missing
-	})
+		st.ID(), missing[0].Edge.Name(), missing[0].Edge.OffCommand()), nil
 }
 
 // AdvanceActivation takes the next step of an activation. It does nothing that matters if doc is

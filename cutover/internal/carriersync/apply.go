@@ -192,7 +192,6 @@ func (s *Service) alertOnNumbers(ctx context.Context, id string, old *Link, prob
 	if !errors.As(problem, &differs) || differs.live == nil || differs.live.Phase != order.Armed || old.Problem == problemText(problem) {
 		return nil
 	}
-	note := docstore.Alert("carrier_numbers_changed", problem.Error())
-	note.Order = id
-	return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("order/%s/numbers/%s", id, old.Updated.UTC()), note)
+	return s.journal.AlertOrder(ctx, id, fmt.Sprintf("order/%s/numbers/%s", id, old.Updated.UTC()), "carrier_numbers_changed",
+		problem.Error())
 }

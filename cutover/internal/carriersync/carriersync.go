@@ -36,7 +36,7 @@ type Orders interface {
 type Records interface {
 	RequireWriter(context.Context) error
 	Create(context.Context, *order.Order) error
-	Wait(ctx context.Context, id string, timeout time.Duration) bool
+	WaitForTable(ctx context.Context, id string)
 }
 
 // Cutovers is the part of change.Service that this package uses.
@@ -88,7 +88,7 @@ type Service struct {
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
 	return &Service{cfg: cfg, links: cfg.Links.docs, notices: docstore.Claim[notice](store, noticeKind, nil),
-		activations: docstore.Claim[carrier.Activation](store, activationKind, nil),
+		activations: docstore.Claim[carrier.Activation](store, activationKind, nil).PartOf(orders.PlanKind),
 		journal:     store.Journal(), log: store.Log(), now: store.Now, notified: make(chan string, maxNotified)}
 }
 
@@ -135,14 +135,11 @@ type Links struct{ docs *docstore.Collection[Link] }
 
 // NewLinks returns the Links and claims their documents in store.
 func NewLinks(store *docstore.Store) *Links {
-	return &Links{docstore.Claim[Link](store, linkKind, nil)}
+	return &Links{docstore.Claim[Link](store, linkKind, nil).PartOf(orders.OrderKind)}
 }
 
 // Reader returns read access to the links, by order.
 func (l *Links) Reader() docstore.Reader[Link] { return l.docs.Reader() }
-
-// Forget deletes the link of an order.
-func (l *Links) Forget(ctx context.Context, id string) error { return l.docs.Purge(ctx, id) }
 
 // ReportsPorted reports whether an order's carrier has reported it as ported.
 func (l *Links) ReportsPorted(ctx context.Context, id string) (bool, error) {

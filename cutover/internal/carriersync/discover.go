@@ -127,9 +127,9 @@ func (s *Service) importNew(ctx context.Context, pass *docstore.Pass, name strin
 		case o.State == carrier.Draft: // incomplete so far
 			continue
 		default:
-			note := docstore.Alert("carrier_import_failed", fmt.Sprintf("cannot import %s automatically: %.900s", o.From, err))
-			note.Order = carrier.OrderName(name, o.ID)
-			err = errors.Join(err, s.journal.AlertOnce(ctx, "order", "import/"+note.Order, note))
+			id := carrier.OrderName(name, o.ID)
+			err = errors.Join(err, s.journal.AlertOrder(ctx, id, "import/"+id, "carrier_import_failed",
+				fmt.Sprintf("cannot import %s automatically: %.900s", o.From, err)))
 		}
 		s.log.Failure("cannot import carrier's order", err, "order", o.From)
 	}

@@ -167,22 +167,8 @@ func (s *Service) Store(ctx context.Context, im *Import) (id string, err error) 
 		return id, err
 	}
 	s.log.Failure("cannot read carrier's comments and services", s.syncDetails(ctx, im.link, im.account, im.port), "order", id)
-	s.awaitRecords(ctx, id)
+	s.cfg.Records.WaitForTable(ctx, id)
 	return id, nil
-}
-
-// awaitRecords waits briefly until this edge's table agrees with an order, so that lint does not
-// report a difference that is about to disappear.
-func (s *Service) awaitRecords(ctx context.Context, id string) {
-	s.cfg.Records.Wait(ctx, id, 8*time.Second)
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
-	defer cancel()
-	for {
-		o, err := s.cfg.Orders.Get(ctx, id)
-		if err != nil || orders.CommonState(s.cfg.Table, o.Value.Order.Numbers) == o.Value.Order.PortingState || !docstore.Sleep(ctx, 20*time.Millisecond) {
-			return
-		}
-	}
 }
 
 // numbersError reports that a carrier lists other numbers than the order. Only an operator may

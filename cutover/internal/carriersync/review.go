@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
-	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/order"
 )
 
@@ -35,9 +34,8 @@ func (s *Service) alertOnUnknown(ctx context.Context, id string, old *Link, port
 	if unknown == nil || old.Problem == problemText(problem) {
 		return nil
 	}
-	note := docstore.Alert("carrier_status_unknown", fmt.Sprintf("order %s: %s", id, unknown))
-	note.Order = id
-	return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("order/%s/unknown/%.8x", id, sha256.Sum256([]byte(unknown.Error()))), note)
+	return s.journal.AlertOrder(ctx, id, fmt.Sprintf("order/%s/unknown/%.8x", id, sha256.Sum256([]byte(unknown.Error()))), "carrier_status_unknown",
+		fmt.Sprintf("order %s: %s", id, unknown))
 }
 
 // alertOnFields pages an operator about unknown fields that no order of the account has shown yet.
@@ -58,9 +56,8 @@ func (s *Service) alertOnFields(ctx context.Context, id string, old *Link, port 
 		return err
 	}
 	list := strings.Join(fields, ", ")
-	note := docstore.Alert("carrier_field_unknown", fmt.Sprintf("order %s: %s sends unknown fields, which are ignored: %s; check the order in the carrier's portal", id, port.Carrier, list))
-	note.Order = id
-	return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("carrier/fields/%.16x", sha256.Sum256([]byte(port.Carrier+" "+list))), note)
+	return s.journal.AlertOrder(ctx, id, fmt.Sprintf("carrier/fields/%.16x", sha256.Sum256([]byte(port.Carrier+" "+list))), "carrier_field_unknown",
+		fmt.Sprintf("order %s: %s sends unknown fields, which are ignored: %s; check the order in the carrier's portal", id, port.Carrier, list))
 }
 
 // withUnknown adds the values that could not be interpreted to the problem of an order.

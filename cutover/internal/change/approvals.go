@@ -35,9 +35,6 @@ type Review struct {
 // Approvals returns read access to the approvals, by cutover.
 func (s *Service) Approvals() docstore.Reader[Approvals] { return s.approvals.Reader() }
 
-// Forget deletes the approvals of a cutover.
-func (s *Service) Forget(ctx context.Context, id string) error { return s.approvals.Purge(ctx, id) }
-
 // Review reads the approvals and the last rehearsal of a cutover.
 func (s *Service) Review(ctx context.Context, st *State) (Review, error) {
 	approvals, err := s.approvals.Get(ctx, string(st.ID()))

@@ -4,14 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
-	"github.com/speakops/sipedge/cutover/runner"
 )
 
 // Command is an operator's request for an action.
@@ -110,14 +108,8 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 	if err != nil {
 		return nil, err
 	}
-	for _, m := range orders.LiveMembers(&st.Status) {
-		var last time.Time
-		if i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m }); i >= 0 {
-			last = beats[i].At
-		}
-		if st.Status.Now.Sub(last) > runner.Missing {
-			add(fmt.Errorf("edge %s is missing, last heartbeat at %s; start it, or if it is permanently stopped: %s", m, last.UTC().Format(time.RFC3339), m.OffCommand()))
-		}
+	for _, m := range orders.MissingMembers(&st.Status, beats) {
+		add(fmt.Errorf("edge %s is missing, last heartbeat at %s; start it, or if it is permanently stopped: %s", m.Edge, m.Last.UTC().Format(time.RFC3339), m.Edge.OffCommand()))
 	}
 	return blockers, nil
 }

@@ -86,12 +86,12 @@ type Service struct {
 	approvals *docstore.Collection[Approvals]
 	log       *docstore.Log
 	rules     atomic.Pointer[Rules]
-	onRearm   []orders.Cleanup
+	onRearm   func(ctx context.Context, id string) error
 }
 
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
-	s := &Service{cfg: cfg, approvals: docstore.Claim[Approvals](store, "approvals", nil), log: store.Log()}
+	s := &Service{cfg: cfg, approvals: docstore.Claim[Approvals](store, "approvals", nil).PartOf(orders.PlanKind), log: store.Log()}
 	s.SetRules(Rules{})
 	return s
 }
@@ -102,9 +102,9 @@ func (s *Service) Rules() Rules { return *s.rules.Load() }
 // SetRules replaces the rules.
 func (s *Service) SetRules(r Rules) { s.rules.Store(&r) }
 
-// OnRearm registers a cleanup that runs before a cutover that was rolled back is armed again. Call
+// OnRearm sets the cleanup that runs before a cutover that was rolled back is armed again. Call
 // it during setup only.
-func (s *Service) OnRearm(c orders.Cleanup) { s.onRearm = append(s.onRearm, c) }
+func (s *Service) OnRearm(cleanup func(ctx context.Context, id string) error) { s.onRearm = cleanup }
 
 func (s *Service) now() time.Time { return s.cfg.Clock.Now().Mid().UTC() }
 

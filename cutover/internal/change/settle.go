@@ -57,14 +57,8 @@ type Settler struct {
 
 // NewSettler returns a Settler and claims its documents in store.
 func NewSettler(store *docstore.Store, cfg SettlerConfig) *Settler {
-	return &Settler{cfg: cfg, settlements: docstore.Claim[Settlement](store, settlementKind, nil)}
+	return &Settler{cfg: cfg, settlements: docstore.Claim[Settlement](store, settlementKind, nil).PartOf(orders.PlanKind)}
 }
-
-// Settlements returns read access to the settlements, by cutover.
-func (w *Settler) Settlements() docstore.Reader[Settlement] { return w.settlements.Reader() }
-
-// Forget deletes the settlement of a cutover.
-func (w *Settler) Forget(ctx context.Context, id string) error { return w.settlements.Purge(ctx, id) }
 
 // Worker returns the settler's job.
 func (w *Settler) Worker() docstore.Worker {

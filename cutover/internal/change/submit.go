@@ -98,11 +98,9 @@ func (s *Service) Register(ctx context.Context, b Batch) error {
 }
 
 func (s *Service) startArming(ctx context.Context, st *State, q orders.Request) error {
-	if st.Recorded() == order.RolledBack {
-		for _, cleanup := range s.onRearm {
-			if err := cleanup(ctx, string(st.ID())); err != nil {
-				return err
-			}
+	if st.Recorded() == order.RolledBack && s.onRearm != nil {
+		if err := s.onRearm(ctx, string(st.ID())); err != nil {
+			return err
 		}
 	}
 	if err := s.cfg.Orders.SetEnded(ctx, st.PlanDoc, ""); err != nil {
@@ -149,16 +147,14 @@ func (s *Service) Propose(ctx context.Context, b Batch) (*runner.Change, error) 
 
 // await reconciles a cutover until the request for a revision is closed. The fleet has decided, so
 // it continues after ctx is canceled.
-func (s *Service) await(ctx context.Context, id cutover.ID, revision cutover.RevisionID, known failure) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), Timeout/2)
-	defer cancel()
-	for {
-		st, err := s.reconcile(ctx, string(id), known)
-		if err != nil || !hasRequest(st.requests(), revision) {
-			return err
-		}
-		if !docstore.Sleep(ctx, 20*time.Millisecond) {
-			return errors.New("not every edge has confirmed that it journaled the revision")
-		}
+func (s *Service) await(ctx context.Context, id cutover.ID, revision cutover.RevisionID, known failure) (err error) {
+	closed := docstore.Poll(context.WithoutCancel(ctx), Timeout/2, 20*time.Millisecond, func(ctx context.Context) bool {
+		var st *State
+		st, err = s.reconcile(ctx, string(id), known)
+		return err != nil || !hasRequest(st.requests(), revision)
+	})
+	if !closed {
+		return errors.New("not every edge has confirmed that it journaled the revision")
 	}
+	return err
 }

@@ -79,6 +79,21 @@ func Claim[T any](s *Store, kind string, finished func(*T) bool) *Collection[T] 
 	return c
 }
 
+// PartOf declares that each document of c belongs to the one with the same ID of another kind, and
+// returns c. Like Claim, it must be called before the store is used.
+func (c *Collection[T]) PartOf(kind string) *Collection[T] {
+	c.store.parts[kind] = append(c.store.parts[kind], c.Purge)
+	return c
+}
+
+// PurgeParts removes the documents that are a PartOf a deleted one, so that its ID can be reused.
+func (c *Collection[T]) PurgeParts(ctx context.Context, id string) (err error) {
+	for _, purge := range c.store.parts[c.kind] {
+		err = errors.Join(err, purge(ctx, id))
+	}
+	return err
+}
+
 // Reader returns a view of c that cannot be converted back to it.
 func (c *Collection[T]) Reader() Reader[T] { return struct{ Reader[T] }{c} }
 

@@ -65,6 +65,19 @@ func TestLargeDocumentsAreCompressed(t *testing.T) {
 	}
 }
 
+func TestPartsArePurgedByID(t *testing.T) {
+	e := newFleet(t).newEdge("a")
+	parts := Claim[task](e.Store, "parts", nil).PartOf("tasks")
+	for _, id := range []string{"1", "2"} {
+		_, err := parts.Put(t.Context(), Absent[task](id), ledger.Note{})
+		must(t, err)
+	}
+	must(t, e.tasks.PurgeParts(t.Context(), "1"))
+	if left := e.ids(parts.All(t.Context())); left != "2" {
+		t.Errorf("parts %q are left", left)
+	}
+}
+
 func TestAKindHasOneOwner(t *testing.T) {
 	e := newFleet(t).newEdge("a")
 	if _, ok := e.tasks.Reader().(*Collection[task]); ok {

@@ -67,6 +67,13 @@ func (j Journal) AlertOnce(ctx context.Context, scope, key string, n ledger.Note
 	return j.Page(ctx, scope, "tell/"+key, n)
 }
 
+// AlertOrder is AlertOnce for an alert about an order.
+func (j Journal) AlertOrder(ctx context.Context, order, key, kind, text string) error {
+	n := Alert(kind, text)
+	n.Order = order
+	return j.AlertOnce(ctx, "order", key, n)
+}
+
 // ignoreRepeat returns nil if the key was used before with different text.
 func ignoreRepeat(err error) error {
 	var repeat *ledger.OperationError

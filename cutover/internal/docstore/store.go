@@ -61,6 +61,7 @@ type Store struct {
 	log      *Log
 	leases   *Collection[lease]
 	kinds    map[string]*kind
+	parts    map[string][]purgeFunc // by the kind that they are a part of
 	topics   topics
 	wrote    signal      // raised by this edge's writes
 	indexDue atomic.Bool // the index has to be compared with the documents
@@ -77,9 +78,11 @@ type kind struct {
 	invalidate func(ids []string, all bool)
 }
 
+type purgeFunc func(ctx context.Context, id string) error
+
 // New returns a Store. It does not contact Redis.
 func New(cfg Config) *Store {
-	s := &Store{cfg: cfg, log: NewLog(cfg.Log), wrote: newSignal(), syncing: semaphore.NewWeighted(1), kinds: map[string]*kind{}}
+	s := &Store{cfg: cfg, log: NewLog(cfg.Log), wrote: newSignal(), syncing: semaphore.NewWeighted(1), kinds: map[string]*kind{}, parts: map[string][]purgeFunc{}}
 	s.topics.subscribers = map[string][]signal{}
 	s.leases = Claim[lease](s, "leases", nil)
 	return s

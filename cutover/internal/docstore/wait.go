@@ -58,6 +58,18 @@ func (t *topics) publish(name string) {
 	}
 }
 
+// Poll calls done at intervals until it returns true, and reports whether it did before the timeout.
+func Poll(ctx context.Context, timeout, interval time.Duration, done func(context.Context) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	for !done(ctx) {
+		if !Sleep(ctx, interval) {
+			return false
+		}
+	}
+	return true
+}
+
 // Sleep waits for d and reports whether ctx is still active.
 func Sleep(ctx context.Context, d time.Duration) bool {
 	select {

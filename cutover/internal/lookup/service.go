@@ -91,7 +91,7 @@ type setup struct {
 // New returns a Service without sources and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
 	s := &Service{cfg: cfg, journal: store.Journal(), log: store.Log(), now: store.Now,
-		surveys:  docstore.Claim(store, surveyKind, func(*survey) bool { return true }), // read by ID only
+		surveys:  docstore.Claim(store, surveyKind, func(*survey) bool { return true }).PartOf(orders.OrderKind), // read by ID only
 		requests: docstore.Claim[struct{}](store, requestKind, nil)}
 	s.usage.docs, _ = cfg.Ledger.Documents("lookup_usage") // the names are valid
 	s.tracks.docs, _ = cfg.Ledger.Documents("lookup_tracks")

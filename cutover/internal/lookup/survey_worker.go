@@ -88,6 +88,3 @@ func (s *Service) Facts(ctx context.Context, o *order.Order, p *order.Plan) (*or
 	}
 	return docs[0].Value.facts(o, p, &s.current.Load().Settings), nil
 }
-
-// Forget deletes the survey of an order.
-func (s *Service) Forget(ctx context.Context, id string) error { return s.surveys.Purge(ctx, id) }

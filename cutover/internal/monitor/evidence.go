@@ -49,11 +49,8 @@ type Evidence struct {
 
 // NewEvidence returns an Evidence and claims its documents in store.
 func NewEvidence(store *docstore.Store, cfg EvidenceConfig) *Evidence {
-	return &Evidence{cfg: cfg, tallies: docstore.Claim[Tally](store, tallyKind, nil), journal: store.Journal(), now: store.Now}
+	return &Evidence{cfg: cfg, tallies: docstore.Claim[Tally](store, tallyKind, nil).PartOf(orders.PlanKind), journal: store.Journal(), now: store.Now}
 }
-
-// Tallies returns read access to the tallies, by cutover.
-func (e *Evidence) Tallies() docstore.Reader[Tally] { return e.tallies.Reader() }
 
 // Forget deletes the evidence for a cutover. Evidence from before a rollback must not flip it again.
 func (e *Evidence) Forget(ctx context.Context, id string) error { return e.tallies.Purge(ctx, id) }

@@ -70,14 +70,11 @@ type Judge struct {
 // NewJudge returns a Judge and claims its documents in store.
 func NewJudge(store *docstore.Store, cfg JudgeConfig) *Judge {
 	finished := func(w *Watch) bool { return w.Over && w.Rollback.State != RollbackRunning }
-	return &Judge{cfg, docstore.Claim(store, watchKind, finished), store.Journal(), store.Log(), store.Now}
+	return &Judge{cfg, docstore.Claim(store, watchKind, finished).PartOf(orders.PlanKind), store.Journal(), store.Log(), store.Now}
 }
 
 // Watches returns read access to the verdicts, by cutover.
 func (j *Judge) Watches() docstore.Reader[Watch] { return j.watches.Reader() }
-
-// Forget deletes the verdict on a cutover.
-func (j *Judge) Forget(ctx context.Context, id string) error { return j.watches.Purge(ctx, id) }
 
 // Worker returns the judge's job.
 func (j *Judge) Worker() docstore.Worker {

@@ -97,17 +97,15 @@ func reportsIn(beats []runner.Beat, id cutover.ID) (reports []watch.Edge) {
 // awaitReports waits until accept has been true for the report of every member, and returns the
 // members for which it has not by the timeout.
 func (w *watched) awaitReports(ctx context.Context, fleet Fleet, timeout time.Duration, accept func(*watch.Edge) bool) (missing []cutover.MemberID) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	for missing = slices.Clone(w.members); ; {
+	missing = slices.Clone(w.members)
+	docstore.Poll(ctx, timeout, 100*time.Millisecond, func(ctx context.Context) bool {
 		beats, _ := fleet.Fleet(ctx) // retried until the timeout
 		for _, report := range reportsIn(beats, w.ID()) {
 			if i := slices.Index(missing, report.Name); i >= 0 && report.Flip.Equal(w.flip) && accept(&report) {
 				missing = slices.Delete(missing, i, i+1)
 			}
 		}
-		if len(missing) == 0 || !docstore.Sleep(ctx, 100*time.Millisecond) {
-			return missing
-		}
-	}
+		return len(missing) == 0
+	})
+	return missing
 }

@@ -8,15 +8,6 @@ import (
 	"github.com/speakops/sipedge/cutover/ledger"
 )
 
-// Cleanup removes what another package stores about an order or a cutover.
-type Cleanup func(ctx context.Context, id string) error
-
-// OnDeleteOrder registers cleanups that run after an order is deleted. Call it during setup only.
-func (s *Service) OnDeleteOrder(c ...Cleanup) { s.orderCleanups = append(s.orderCleanups, c...) }
-
-// OnDeletePlan registers cleanups that run after a plan is deleted. Call it during setup only.
-func (s *Service) OnDeletePlan(c ...Cleanup) { s.planCleanups = append(s.planCleanups, c...) }
-
 // DeletePlan deletes a plan and everything stored about it, so that its ID can be used again. The
 // caller has checked that the plan never moved a number.
 func (s *Service) DeletePlan(ctx context.Context, who string, p Plan, reason string) error {
@@ -39,12 +30,12 @@ func (s *Service) DeletePlan(ctx context.Context, who string, p Plan, reason str
 		}
 		return Errorf(Conflict, "cutover %s was not deleted because it is being armed", plan.ID)
 	}
-	return runCleanups(ctx, s.planCleanups, p.ID)
+	return s.plans.PurgeParts(ctx, p.ID)
 }
 
 // DeleteOrder deletes an order that never moved a number, after calling deletePlan for each of its
 // plans.
-func (s *Service) DeleteOrder(ctx context.Context, who, id, reason string, deletePlan Cleanup) error {
+func (s *Service) DeleteOrder(ctx context.Context, who, id, reason string, deletePlan func(ctx context.Context, id string) error) error {
 	doc, err := s.Get(ctx, id)
 	o := &doc.Value.Order
 	switch {
@@ -71,14 +62,5 @@ func (s *Service) DeleteOrder(ctx context.Context, who, id, reason string, delet
 	if err != nil {
 		return err
 	}
-	return runCleanups(ctx, s.orderCleanups, id)
-}
-
-func runCleanups(ctx context.Context, cleanups []Cleanup, id string) error {
-	for _, cleanup := range cleanups {
-		if err := cleanup(ctx, id); err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.orders.PurgeParts(ctx, id)
 }

@@ -11,9 +11,6 @@ import (
 	"github.com/speakops/sipedge/routing"
 )
 
-// recordsTimeout bounds the wait for number records after an import.
-const recordsTimeout = 10 * time.Second
-
 // ImportOptions control Records.Import.
 type ImportOptions struct {
 	DryRun        bool
@@ -117,7 +114,7 @@ func (r *Records) Import(ctx context.Context, who string, file order.File, opts 
 		return im, err
 	}
 	if im.OrderChanged && len(im.Order.Value.Owed) > 0 {
-		r.await(ctx, im.Order.ID)
+		r.WaitForTable(ctx, im.Order.ID)
 	}
 	return im, nil
 }
@@ -195,23 +192,6 @@ func (r *Records) missing(o *order.Order, given *order.Records) (records []routi
 
 func errDestination(n routing.PublicNumber, field string, d routing.Destination) error {
 	return Errorf(Refused, "the record of %s has a different %s, and planning does not change existing records; run: cutoverctl numbers set %[1]s %[2]s=%s", n, field, d)
-}
-
-// await waits until this edge's table agrees with an order, or for recordsTimeout.
-func (r *Records) await(ctx context.Context, id string) {
-	ctx, cancel := context.WithTimeout(ctx, recordsTimeout)
-	defer cancel()
-	for {
-		doc, err := r.orders.Get(ctx, id)
-		o := &doc.Value.Order
-		behind := func(n routing.PublicNumber) bool {
-			record, ok := r.table.Get(n)
-			return ok && record.PortingState != o.PortingState
-		}
-		if err != nil || len(doc.Value.Owed) == 0 && !slices.ContainsFunc(o.Numbers, behind) || !docstore.Sleep(ctx, 20*time.Millisecond) {
-			return
-		}
-	}
 }
 
 // projection is a Table with the records that a dry run would create or advance.

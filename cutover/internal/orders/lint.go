@@ -32,6 +32,20 @@ func LiveMembers(s *ledger.Status) []cutover.MemberID {
 	return slices.DeleteFunc(slices.Clone(s.Committed.Members), func(m cutover.MemberID) bool { return slices.Contains(s.Off, m) })
 }
 
+// MissingMembers returns the live members without a recent heartbeat.
+func MissingMembers(s *ledger.Status, beats []runner.Beat) (missing []runner.Silent) {
+	for _, m := range LiveMembers(s) {
+		last := s.Since // every member acknowledged the committed revision
+		if i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m }); i >= 0 {
+			last = beats[i].At
+		}
+		if s.Now.Sub(last) > runner.Missing {
+			missing = append(missing, runner.Silent{Edge: m, Last: last})
+		}
+	}
+	return missing
+}
+
 // Linter checks an order and its plan against the current state of the fleet.
 type Linter struct {
 	Orders    docstore.Reader[OrderData]

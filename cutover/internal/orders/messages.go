@@ -73,7 +73,7 @@ type endpoint struct {
 }
 
 func newMessenger(store *docstore.Store, orders docstore.Reader[OrderData], details docstore.Reader[order.Details]) *Messenger {
-	return &Messenger{messages: docstore.Claim(store, messagesKind, (*Outbox).finished), orders: orders, details: details, now: store.Now}
+	return &Messenger{messages: docstore.Claim(store, messagesKind, (*Outbox).finished).PartOf(OrderKind), orders: orders, details: details, now: store.Now}
 }
 
 // Outboxes returns read access to the messages, by order.

@@ -43,8 +43,6 @@ type Service struct {
 	table     Table
 	journal   docstore.Journal
 	log       *docstore.Log
-
-	orderCleanups, planCleanups []Cleanup
 }
 
 // New returns a Service and claims its documents in store.
@@ -52,11 +50,10 @@ func New(store *docstore.Store, clock Clock, table Table) *Service {
 	s := &Service{
 		orders:  docstore.Claim(store, OrderKind, (*OrderData).Finished),
 		plans:   docstore.Claim(store, PlanKind, func(p *PlanData) bool { return p.Ended != "" }),
-		details: docstore.Claim[order.Details](store, detailsKind, nil),
+		details: docstore.Claim[order.Details](store, detailsKind, nil).PartOf(OrderKind),
 		clock:   clock, table: table, journal: store.Journal(), log: store.Log(),
 	}
 	s.messenger = newMessenger(store, s.Orders(), s.Details())
-	s.OnDeleteOrder(s.details.Purge, s.messenger.messages.Purge)
 	return s
 }
 

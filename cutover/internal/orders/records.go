@@ -14,6 +14,12 @@ import (
 	"github.com/speakops/sipedge/routing/feed"
 )
 
+const (
+	recordsTimeout = 8 * time.Second // for the settler to write what an order owes
+	tableTimeout   = 2 * time.Second // for this edge's table to show a write
+	recordsPoll    = 20 * time.Millisecond
+)
+
 // Records keeps the porting_state of number records in step with orders.
 type Records struct {
 	service *Service
@@ -61,16 +67,25 @@ func (r *Records) RequireWriter(ctx context.Context) error {
 }
 
 // Wait waits up to timeout until an order owes its records nothing, so that the operator's next
-// command sees them agree. It reports whether they do.
-func (r *Records) Wait(ctx context.Context, id string, timeout time.Duration) bool {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	for {
+// command sees them agree.
+func (r *Records) Wait(ctx context.Context, id string, timeout time.Duration) {
+	docstore.Poll(ctx, timeout, recordsPoll, func(ctx context.Context) bool {
 		o, err := r.orders.Get(ctx, id)
-		if err != nil || len(o.Value.Owed) == 0 || !docstore.Sleep(ctx, 20*time.Millisecond) {
-			return err == nil && len(o.Value.Owed) == 0
-		}
-	}
+		return err != nil || len(o.Value.Owed) == 0
+	})
+}
+
+// WaitForTable is like Wait, and then waits briefly until this edge's table agrees with the order,
+// so that lint does not report a difference that is about to disappear.
+func (r *Records) WaitForTable(ctx context.Context, id string) {
+	r.Wait(ctx, id, recordsTimeout)
+	docstore.Poll(ctx, tableTimeout, recordsPoll, func(ctx context.Context) bool {
+		o, err := r.orders.Get(ctx, id)
+		return err != nil || !slices.ContainsFunc(o.Value.Order.Numbers, func(n routing.PublicNumber) bool {
+			record, ok := r.table.Get(n)
+			return ok && record.PortingState != o.Value.Order.PortingState
+		})
+	})
 }
 
 // Adopt gives an order without a porting state the state that its records share. Such an order was
@@ -135,13 +150,8 @@ func (r *Records) create(ctx context.Context, rows []feed.Row) error {
 	if _, err := r.writer.Import(ctx, rows, feed.ImportOptions{}); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
-	defer cancel()
-	for { // until this edge's table has them
-		if _, ok := r.table.Get(rows[len(rows)-1].Number); ok || !docstore.Sleep(ctx, 20*time.Millisecond) {
-			return nil
-		}
-	}
+	docstore.Poll(ctx, tableTimeout, recordsPoll, func(context.Context) bool { _, ok := r.table.Get(rows[len(rows)-1].Number); return ok })
+	return nil
 }
 
 // Sync writes what o owes its records. open are all open orders. With scan, it also looks for

@@ -78,15 +78,12 @@ type Rehearser struct {
 
 // NewRehearser returns a Rehearser and claims its documents in store.
 func NewRehearser(store *docstore.Store, cfg RehearserConfig) *Rehearser {
-	return &Rehearser{cfg, docstore.Claim[Rehearsal](store, "rehearsals", nil), docstore.Claim[invitation](store, invitationKind, nil),
+	return &Rehearser{cfg, docstore.Claim[Rehearsal](store, "rehearsals", nil).PartOf(PlanKind), docstore.Claim[invitation](store, invitationKind, nil),
 		docstore.Claim[edgeReport](store, "stages", nil), store.Now}
 }
 
 // Rehearsals returns read access to the results, by cutover.
 func (r *Rehearser) Rehearsals() docstore.Reader[Rehearsal] { return r.rehearsals.Reader() }
-
-// Forget deletes the result for a cutover.
-func (r *Rehearser) Forget(ctx context.Context, id string) error { return r.rehearsals.Purge(ctx, id) }
 
 // Rehearse rehearses a plan of o on all live edges and stores the result.
 func (r *Rehearser) Rehearse(ctx context.Context, who string, o *order.Order, p *order.Plan) (Rehearsal, error) {
@@ -128,9 +125,7 @@ func (r *Rehearser) Rehearse(ctx context.Context, who string, o *order.Order, p 
 
 // collect waits for the reports of members and returns those that are still missing at the timeout.
 func (r *Rehearser) collect(ctx context.Context, id string, members []cutover.MemberID) (reports []edgeReport, missing []cutover.MemberID) {
-	ctx, cancel := context.WithTimeout(ctx, rehearsalTimeout)
-	defer cancel()
-	for {
+	docstore.Poll(ctx, rehearsalTimeout, 50*time.Millisecond, func(ctx context.Context) bool {
 		members = slices.DeleteFunc(members, func(m cutover.MemberID) bool {
 			report, err := r.reports.Get(ctx, id+"/"+string(m))
 			if err != nil || !report.Exists() {
@@ -140,11 +135,10 @@ func (r *Rehearser) collect(ctx context.Context, id string, members []cutover.Me
 			_ = r.reports.Purge(ctx, report.ID) // otherwise it expires
 			return true
 		})
-		if len(members) == 0 || !docstore.Sleep(ctx, 50*time.Millisecond) {
-			slices.SortFunc(reports, func(a, b edgeReport) int { return cmp.Compare(a.Edge, b.Edge) })
-			return reports, members
-		}
-	}
+		return len(members) == 0
+	})
+	slices.SortFunc(reports, func(a, b edgeReport) int { return cmp.Compare(a.Edge, b.Edge) })
+	return reports, members
 }
 
 // Worker returns the job that answers invitations on every edge.

@@ -123,9 +123,8 @@ func (s *Service) create(ctx context.Context, name, kind string, reported *carri
 	if len(reported.Numbers) > 0 {
 		which = fmt.Sprintf("%d numbers, such as %s", len(reported.Numbers), reported.Numbers[0])
 	}
-	note := docstore.Alert("port_out_unanswered", fmt.Sprintf("another carrier has asked %s for %s, and no order can be created for them; answer request %s (%s) at %s", name, which, reported.ID, reported.Key, name))
-	note.Order = id
-	return errors.Join(err, s.journal.AlertOnce(ctx, "order", "port_out/"+id, note))
+	return errors.Join(err, s.journal.AlertOrder(ctx, id, "port_out/"+id, "port_out_unanswered",
+		fmt.Sprintf("another carrier has asked %s for %s, and no order can be created for them; answer request %s (%s) at %s", name, which, reported.ID, reported.Key, name)))
 }
 
 // update stores the reported state of a request, and raises an alert if numbers leave without a
@@ -142,9 +141,8 @@ func (s *Service) update(ctx context.Context, doc Request, reported *carrier.Por
 		return docstore.IgnoreConflict(err)
 	}
 	if reported.At == portout.Unknown {
-		note := docstore.Alert("carrier_status_unknown", fmt.Sprintf("%s reports the unknown status %.60q for port-out %s; check it in the carrier's portal", doc.Value.Carrier, reported.Status, doc.ID))
-		note.Order = doc.ID
-		return s.journal.AlertOnce(ctx, "order", fmt.Sprintf("order/%s/unknown/%.16x", doc.ID, reported.Status), note)
+		return s.journal.AlertOrder(ctx, doc.ID, fmt.Sprintf("order/%s/unknown/%.16x", doc.ID, reported.Status), "carrier_status_unknown",
+			fmt.Sprintf("%s reports the unknown status %.60q for port-out %s; check it in the carrier's portal", doc.Value.Carrier, reported.Status, doc.ID))
 	}
 	r, changed, unexpected := doc.Value.Heard(reported.At, s.now())
 	switch doc.Value = r; {
@@ -173,9 +171,9 @@ func (s *Service) Completed(ctx context.Context, name, kind string, reported *ca
 		return s.update(ctx, known[i], reported)
 	}
 	if len(reported.Numbers) == 0 {
-		note := docstore.Alert("port_out_lost", fmt.Sprintf("%s reports port-out %s as complete without listing its numbers; check it in the carrier's portal", name, reported.ID))
-		note.Order = carrier.OrderName(name, reported.ID)
-		return s.journal.AlertOnce(ctx, "order", "port_out/"+note.Order, note)
+		id := carrier.OrderName(name, reported.ID)
+		return s.journal.AlertOrder(ctx, id, "port_out/"+id, "port_out_lost",
+			fmt.Sprintf("%s reports port-out %s as complete without listing its numbers; check it in the carrier's portal", name, reported.ID))
 	}
 	doc, err := s.findByNumbers(ctx, known, reported, func(r *portout.Request) bool {
 		return r.Carrier == name && r.Gone.IsZero() && s.now().Sub(r.Received) <= maxAge

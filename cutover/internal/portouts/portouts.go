@@ -64,7 +64,7 @@ type Service struct {
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
 	finished := func(r *portout.Request) bool { return !r.Owed && !undelivered(r) && r.NextReminder().IsZero() }
-	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished), accounts: docstore.Claim[portout.Account](store, accountKind, nil),
+	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished).PartOf(orders.OrderKind), accounts: docstore.Claim[portout.Account](store, accountKind, nil),
 		journal: store.Journal(), log: store.Log(), now: store.Now}
 }
 
@@ -73,9 +73,6 @@ func delivered(r *portout.Request) bool   { return r.Answer != nil && !r.Answer.
 
 // Requests returns read access to the requests, by order.
 func (s *Service) Requests() docstore.Reader[portout.Request] { return s.requests.Reader() }
-
-// Forget deletes the request of an order.
-func (s *Service) Forget(ctx context.Context, id string) error { return s.requests.Purge(ctx, id) }
 
 // Entry is a request as an operator or a carrier reports it.
 type Entry struct {

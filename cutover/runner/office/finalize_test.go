@@ -140,7 +140,7 @@ func TestALostFoldingIsRepeated(t *testing.T) {
 	flipped := h.flippedAt()
 	h.activated()
 	h.until("folded", func() bool {
-		p, err := h.settler.Settlements().Get(t.Context(), "c-1")
+		p, err := h.db.settlements.read(t.Context(), "c-1")
 		h.must(err)
 		return p.Exists()
 	})

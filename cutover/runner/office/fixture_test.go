@@ -7,6 +7,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover/internal/carrier"
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
+	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
 	"github.com/speakops/sipedge/cutover/internal/monitor"
 	"github.com/speakops/sipedge/cutover/internal/orders"
@@ -22,6 +23,7 @@ type rawDocuments struct {
 	details     raw[order.Details]
 	messages    raw[orders.Outbox]
 	stages      raw[order.Stage]
+	settlements raw[change.Settlement]
 	tallies     raw[monitor.Tally]
 	watches     raw[monitor.Watch]
 	links       raw[carriersync.Link]
@@ -50,6 +52,7 @@ func openRaw(chain *ledger.Ledger, r *runner.Runner) (db rawDocuments) {
 	db.details.claim(s, "order_details")
 	db.messages.claim(s, "messages")
 	db.stages.claim(s, "stages")
+	db.settlements.claim(s, "settlings")
 	db.tallies.claim(s, "tallies")
 	db.watches.claim(s, "watches")
 	db.links.claim(s, "carrier_orders")
@@ -104,7 +107,7 @@ func (h *fixture) settle() error {
 }
 
 func (h *fixture) stepActivation(id string) error {
-	doc, err := h.carriers.Activations().Get(h.t.Context(), id)
+	doc, err := h.db.activations.read(h.t.Context(), id)
 	if err != nil {
 		return err
 	}

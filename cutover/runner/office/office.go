@@ -102,8 +102,6 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.linter.Lookups = f.lookups.Facts
 
 	f.changes.OnRearm(f.evidence.Forget)
-	f.orders.OnDeletePlan(f.changes.Forget, f.rehearser.Forget, f.evidence.Forget, f.settler.Forget, f.judge.Forget, f.carriers.ForgetActivation)
-	f.orders.OnDeleteOrder(f.portOuts.Forget, f.links.Forget, f.lookups.Forget)
 
 	f.Adjust(o.SecondPerson, o.SettleGrace)
 	return f, errors.Join(f.SetCarriers(o.Carriers), f.SetMessages(o.Messages))
