@@ -60,6 +60,7 @@ type commands struct {
 	Portable   portableCmd   `cmd:"" group:"Cutovers" help:"Ask the carriers whether numbers can be taken over, before there is an order."`
 	Carriers   carriersCmd   `cmd:"" group:"Cutovers" help:"Verify the configured carrier accounts."`
 	Customers  customersCmd  `cmd:"" group:"Cutovers" help:"Manage the customer records that port-out requests are compared with."`
+	Port       portCmd       `cmd:"" group:"Cutovers" help:"Plan one port or a spreadsheet of them, rehearse, and request approval."`
 	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Submit a port order, its cutover or both, and lint them."`
 	Orders     ordersCmd     `cmd:"" group:"Cutovers" help:"Port orders, and what the world says of them."`
 	Cutovers   cutoversCmd   `cmd:"" group:"Cutovers" help:"Every cutover, or one in full; delete."`

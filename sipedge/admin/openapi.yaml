@@ -2133,6 +2133,88 @@ components:
       required:
         - level
       type: object
+    LookupBudget:
+      additionalProperties: false
+      properties:
+        limit:
+          format: int64
+          type: integer
+        source:
+          type: string
+        used:
+          description: Since 00:00 UTC.
+          format: int64
+          type: integer
+      required:
+        - source
+        - used
+        - limit
+      type: object
+    LookupField:
+      additionalProperties: false
+      properties:
+        differs:
+          description: The record should take the value from the lookup.
+          type: boolean
+        lookup:
+          type: string
+        name:
+          enum:
+            - lrn
+            - underlying_carrier
+            - current_serving_provider
+            - original_assignee
+          type: string
+        record:
+          type: string
+      required:
+        - name
+      type: object
+    LookupRequest:
+      additionalProperties: false
+      properties:
+        dry_run:
+          description: Count the lookups without making them.
+          type: boolean
+        numbers:
+          description: E.164 numbers and ranges, "+12025550100 - +12025550109"; at most 100 numbers, or 10,000 in a dry run.
+          examples:
+            - - "+12025550100"
+          items:
+            type: string
+          maxItems: 10000
+          minItems: 1
+          type:
+            - array
+            - "null"
+        source:
+          description: One of lookups.sources; by default, the first that answers.
+          maxLength: 63
+          type: string
+      required:
+        - numbers
+      type: object
+    Lookups:
+      additionalProperties: false
+      properties:
+        budgets:
+          items:
+            $ref: "#/components/schemas/LookupBudget"
+          type: array
+        count:
+          description: How many of the numbers need a lookup. Toll-free numbers and those outside +1 do not.
+          format: int64
+          type: integer
+        numbers:
+          description: In ascending order.
+          items:
+            $ref: "#/components/schemas/NumberLookup"
+          type: array
+      required:
+        - count
+        - budgets
+        - numbers
+      type: object
     LostPage:
       additionalProperties: false
       properties:
@@ -2436,6 +2518,65 @@ components:
         - orders
         - entries
       type: object
+    NumberLookup:
+      additionalProperties: false
+      properties:
+        alt_spid:
+          type: string
+        at:
+          description: When the source answered.
+          format: date-time
+          type: string
+        carrier:
+          description: The owner of the network.
+          type: string
+        fields:
+          description: The descriptive fields of that record.
+          items:
+            $ref: "#/components/schemas/LookupField"
+          type:
+            - array
+            - "null"
+        lrn:
+          examples:
+            - "+12025559000"
+          type: string
+        lrn_before_port:
+          description: As recorded for the number's open order.
+          type: string
+        ported_at:
+          format: date-time
+          type: string
+        public_number:
+          examples:
+            - "+12025550100"
+          type: string
+        reason:
+          description: Why the status is unknown.
+          type: string
+        reseller:
+          type: string
+        revision:
+          description: Of the number's record, if it has one.
+          format: int64
+          minimum: 0
+          type: integer
+        source:
+          type: string
+        spid:
+          type: string
+        status:
+          enum:
+            - ported
+            - pooled
+            - ported_or_pooled
+            - not_ported
+            - unknown
+          type: string
+      required:
+        - public_number
+        - status
+      type: object
     NumberOutcome:
       additionalProperties: false
       properties:
@@ -2702,6 +2843,9 @@ components:
           type:
             - array
             - "null"
+        next:
+          $ref: "#/components/schemas/Next"
+          description: The usual next step. Absent for a closed order.
         notices:
           description: Side effects of the request, and what the order cannot do; only for a single order.
           items:
@@ -2912,9 +3056,24 @@ components:
         - id
         - number
       type: object
+    PlanDefaults:
+      additionalProperties: false
+      properties:
+        country:
+          description: The default_country of the trunks, if they agree.
+          examples:
+            - US
+          type: string
+      type: object
     PlanFile:
       additionalProperties: false
       properties:
+        add_cutover:
+          description: If the text has no cutover and the order has an FOC date, plan one for that time.
+          type: boolean
+        create_records:
+          description: Create the missing number records of the order, on the legacy side.
+          type: boolean
         dry_run:
           description: Read and lint it, and keep nothing.
           type: boolean
@@ -2935,8 +3094,20 @@ components:
           type: boolean
         lint:
           $ref: "#/components/schemas/Lint"
+        new_records:
+          description: Number records that were created.
+          format: int64
+          type: integer
         order:
           $ref: "#/components/schemas/Order"
+        result:
+          description: "reopened: the only change is that a canceled or settled cutover is planned again."
+          enum:
+            - created
+            - updated
+            - reopened
+            - unchanged
+          type: string
       required:
         - lint
       type: object
@@ -8212,6 +8383,71 @@ paths:
       summary: Set the level of the log, until it is set again or the edge restarts
       tags:
         - log
+  /v1/lookups:
+    post:
+      description: Lookups cost money, so this requires the role operator. A source that fails yields the status unknown. No record is changed.
+      operationId: look-up-numbers
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LookupRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Lookups"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Look up the LRN, carrier and last port of numbers
+      tags:
+        - numbers
   /v1/lost-numbers:
     get:
       operationId: list-lost-numbers
@@ -9791,6 +10027,46 @@ paths:
         - token:
             - operator
       summary: Take over an order, a cutover for it, or both, and lint them
+      tags:
+        - orders
+  /v1/plans/defaults:
+    get:
+      operationId: get-plan-defaults
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlanDefaults"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+      security:
+        - token:
+            - viewer
+      summary: Get the defaults for order files
       tags:
         - orders
   /v1/portability:
