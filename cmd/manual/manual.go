@@ -36,6 +36,7 @@ func Pages() (all []Page) {
 			{"edge", "a real edge: install, configure, check, start"},
 			{"trunks", "let a carrier in, name the gateways, encrypt"},
 			{"numbers", "import, export and compare number records: CSV, Excel, JSON"},
+			{"daily", "switch a number with one command, run many ports at once, hold every flip"},
 			{"forwarding", "reach legacy lines and voice platforms: destinations, gateway passwords, presets, STIR/SHAKEN"},
 			{"qa", "test calls with one command or with SIPp"},
 			{"words", "the vocabulary"},

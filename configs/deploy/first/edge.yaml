@@ -31,6 +31,7 @@ defaults: { legacy: legacy-main, speakops: speakops-main }
 
 cutover:
   preflight: hold                       # do not flip while the new side is down and the old side works
+  accepted_warnings: [ no_replica ]     # this Redis has no replica; remove this line when you attach one
   test_trunk: self-test                 # a rehearsal calls its first number on each side, and both must answer
 
 admin:

@@ -16,7 +16,7 @@ import (
 // Settings are the parts of one edge's configuration that control who may change what.
 type Settings struct {
 	People       []order.Account `json:"people"`
-	SecondPerson bool           `json:"require_second_person"`
+	SecondPerson bool            `json:"require_second_person"`
 }
 
 // FromConfig extracts the Settings. An entry of admin.tokens that admits no login is left out.
