@@ -37,6 +37,7 @@ var happened = map[string]struct{ text, class string }{
 	"native_call":           {"A first call came by the new way", ""},
 	"ported_early":          {"Calls come by the new way ahead of the flip", ""},
 	"ported_unplanned":      {"A port without a cutover", "bad"},
+	"port_out_unauthorized": {"Unauthorized port-out", "bad"},
 	"watched":               {"", ""},
 	"watch_over":            {"The watch is over. ", ""},
 	"auto_rollback":         {"By the plan's rule", "legacy"},
@@ -73,7 +74,7 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 	case "watched", "watch_over": // whole sentences, as the page of the cutover has them
 		r.Text += Upper(d.Text)
 		r.Class = findingClasses[d.Finding]
-	case "note", "preflight_held", "preflight_failed", "ported_unplanned", "auto_rollback", "auto_rollback_done", "auto_rollback_refused", "auto_rollback_failed":
+	case "note", "preflight_held", "preflight_failed", "ported_unplanned", "port_out_unauthorized", "auto_rollback", "auto_rollback_done", "auto_rollback_refused", "auto_rollback_failed":
 		r.Text += ": " + d.Text
 	case "first_call", "first_call_failed":
 		r.Text += ", " + (time.Duration(d.After) * time.Microsecond).Round(time.Millisecond).String() + " after the flip, at " + NameOf(d.Edge)
