@@ -46,6 +46,7 @@ func Pages() (all []Page) {
 			{"orders", "port orders: what to tell them, and when"},
 			{"carriers", "whether a number can be taken over, and port orders that come from a carrier's API"},
 			{"evidence", "calls that prove a port, carriers that are late, and last week's calls through tomorrow's plan"},
+			{"lookups", "which network serves a number: LRN lookups, proof of a port, unauthorized port-outs"},
 			{"leaving", "numbers that another carrier asks for: refuse or release them in time"},
 			{"console", "cutovers, calls and numbers in a browser, also on a telephone"},
 			{"cutoverctl", "tokens, people and commands"},
