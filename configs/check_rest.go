@@ -114,6 +114,9 @@ func (c *checker) timing() {
 	c.positive("cutover.guard", e.Cutover.Guard)
 	c.positive("cutover.prepare_timeout", e.Cutover.PrepareTimeout)
 	c.positive("cutover.settle_grace", e.Cutover.SettleGrace)
+	if e.Cutover.OverrideMax != 0 {
+		c.positive("cutover.override_max", e.Cutover.OverrideMax)
+	}
 	c.shorter("cutover.guard", "cutover.lead", e.Cutover.Guard, e.Cutover.Lead, "no edge could acknowledge in time")
 	c.enum("cutover.init", e.Cutover.Init, "explicit", "auto")
 	c.enum("cutover.preflight", e.Cutover.Preflight, "page", "hold")

@@ -227,6 +227,7 @@ cutover:
   prepare_timeout: 5s                 # how long all edges may take to agree
   init: explicit                      # auto: begin a chain on a Redis that never had one
   settle_grace: 24h                   # after a port, until number records are read again and the timeline goes
+  # override_max: 24h                 # a longer override needs a second person; default: no limit
   require_second_person: true         # approvals are somebody else's
   preflight: page                     # if the new side is down a minute before a flip: page, or hold (which also pages)
   accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,

@@ -46,6 +46,7 @@ type Cutover struct {
 	Preflight           string        `yaml:"preflight"`         // page, hold
 	AcceptedWarnings    []string      `yaml:"accepted_warnings"` // lint warnings that no cutover has to accept
 	Webhooks            []Webhook     `yaml:"webhooks"`
+	OverrideMax         time.Duration `yaml:"override_max"` // a longer override needs approval; 0: no limit
 }
 
 // Webhook is told of every step of a cutover.

@@ -28,6 +28,8 @@ type shard struct {
 
 	mu   sync.Mutex // writers only
 	kept int        // records and tombstones
+
+	overridden *numberSet // nil until a record has an override
 }
 
 // locate spreads numbers, which come in runs, over shards and buckets.
@@ -126,6 +128,7 @@ func (t *Table) Replace(e Entry) (live uint64, ok bool) {
 		s.kept++
 	}
 	s.live.Add(liveness(r) - liveness(old))
+	s.indexOverride(&e, r)
 	if !old.dead() {
 		live = old.revision
 	}

@@ -2,25 +2,34 @@ package main
 
 import (
 	"context"
+	"time"
 
 	"github.com/speakops/sipedge/cmd/internal/input"
+	"github.com/speakops/sipedge/sipedge/admin"
 )
 
 type historyCmd struct {
 	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
 }
 
-// Run shows the orders that a number is or was in, and what happened to them.
+// Run shows the changes to a number's record, its orders, and what happened to them.
 func (c *historyCmd) Run(ctx context.Context, d *desk) error {
 	edge, err := d.edge()
 	if err != nil {
 		return err
 	}
-	h, err := edge.NumberHistory(ctx, input.Number(c.Number))
-	if err != nil {
+	var h struct {
+		admin.NumberHistory
+		admin.RecordChanges
+	}
+	if h.NumberHistory, err = edge.NumberHistory(ctx, input.Number(c.Number)); err != nil {
+		return err
+	}
+	if h.Changes, err = edge.NumberChanges(ctx, input.Number(c.Number)); err != nil {
 		return err
 	}
 	return d.show(h, func(p *paper) {
+		drawChanges(p, h.Changes)
 		if len(h.Orders) == 0 {
 			p.line("no order has this number, or had it")
 			return
@@ -29,4 +38,17 @@ func (c *historyCmd) Run(ctx context.Context, d *desk) error {
 		p.line("")
 		drawHappened(p, h.Entries)
 	})
+}
+
+func drawChanges(p *paper, changes []admin.RecordChange) {
+	if len(changes) == 0 {
+		return
+	}
+	var rows [][]any
+	for i := range changes {
+		c := &changes[i]
+		rows = append(rows, []any{instant(c.At.Truncate(time.Second)), c.Who, c.Via, c.Text})
+	}
+	p.table([]string{"STORE TIME", "WHO", "VIA", "CHANGE"}, rows)
+	p.line("")
 }

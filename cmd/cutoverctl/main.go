@@ -47,10 +47,11 @@ type commands struct {
 	Trunks   trunksCmd   `cmd:"" help:"Who sends calls, and how much of the limits is used."`
 	Limits   limitsCmd   `cmd:"" help:"Who is close to a limit, what share of it is in force on this edge, and unknown sources."`
 	Gateways gatewaysCmd `cmd:"" help:"Where calls go, and who is alive."`
-	History  historyCmd  `cmd:"" help:"The orders that a number is or was in, and what happened to them."`
+	History  historyCmd  `cmd:"" help:"Show who changed a number, when and why, and its port orders."`
 	Explain  explainCmd  `cmd:"" help:"Where would this call go, why, and what would change the answer?"`
 	Numbers  numbersCmd  `cmd:"" help:"Look at number records, and edit them where the edge may."`
 	Lookup   lookupCmd   `cmd:"" help:"Look up the LRN, carrier and last port of numbers."`
+	Override overrideCmd `cmd:"" help:"Set, list and end overrides of single numbers."`
 	LogLevel logLevelCmd `cmd:"" help:"Show or set what the edge's log tells."`
 	Calls    callsCmd    `cmd:"" help:"Calls of late: who, where to, why, and what became of them."`
 	Ladder   ladderCmd   `cmd:"" help:"What crossed the wire for one call, and what was decided in between."`

@@ -19,6 +19,10 @@ type numbersCmd struct {
 	Set    numbersSetCmd    `cmd:"" help:"Set fields of one number's record, or make one."`
 	Delete numbersDeleteCmd `cmd:"" help:"Delete a number's record."`
 
+	Requests numbersRequestsCmd `cmd:"" help:"List changes that wait for a second person."`
+	Approve  numbersApproveCmd  `cmd:"" help:"Approve and apply a change requested by another operator."`
+	Withdraw numbersWithdrawCmd `cmd:"" help:"Withdraw or decline a requested change."`
+
 	Lost    numbersLostCmd    `cmd:"" help:"Records that Redis has lost, by a restart or a flush, and the edge still has."`
 	Reapply numbersReapplyCmd `cmd:"" help:"Write again what Redis has lost."`
 }
@@ -132,12 +136,14 @@ type numbersSetCmd struct {
 	Number   string   `arg:"" placeholder:"NUMBER" help:"In E.164."`
 	Fields   []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Such as legacy_route=old; without a value the field is cleared. A new number needs routing_authority."`
 	Revision uint64   `placeholder:"N" help:"Only if the record is still at this revision."`
-	DryRun   bool     `help:"Say what would be done, and do nothing."`
+	DryRun   bool     `xor:"dry" help:"Say what would be done, and do nothing."`
+	Reason   string   `help:"Why; it is kept in the history and the journal."`
+	Request  bool     `xor:"dry" help:"Request approval by a second person instead of writing."`
 }
 
 // Run implements the command.
 func (c *numbersSetCmd) Run(ctx context.Context, d *desk) error {
-	change := admin.NumberChange{Fields: map[string]string{}, DryRun: c.DryRun}
+	change := admin.NumberChange{Fields: map[string]string{}, DryRun: c.DryRun, Reason: c.Reason}
 	for _, f := range c.Fields {
 		name, value, ok := strings.Cut(f, "=")
 		if _, twice := change.Fields[name]; !ok || twice {
@@ -148,6 +154,9 @@ func (c *numbersSetCmd) Run(ctx context.Context, d *desk) error {
 	edge, err := d.edge()
 	if err != nil {
 		return err
+	}
+	if c.Request {
+		return requestChange(ctx, d, edge, input.Number(c.Number), change)
 	}
 	o, err := edge.SetNumber(ctx, input.Number(c.Number), change, c.Revision)
 	if err != nil {
@@ -162,11 +171,15 @@ func drawOutcome(p *paper, o admin.NumberOutcome) {
 		end = "; this was a dry run, nothing was written"
 	}
 	p.line("%s: %s%s", p.in(plain, o.PublicNumber), p.in(plain, o.Outcome), end)
+	if o.Warning != "" {
+		p.line("%s", p.in(wary, "warning: "+o.Warning))
+	}
 }
 
 type numbersDeleteCmd struct {
 	Number   string `arg:"" placeholder:"NUMBER" help:"In E.164."`
 	Revision uint64 `placeholder:"N" help:"Only if the record is still at this revision."`
+	Reason   string `help:"Why; it is kept in the history and the journal."`
 	Yes      bool   `short:"y" help:"Do not ask."`
 }
 
@@ -194,7 +207,7 @@ func (c *numbersDeleteCmd) Run(ctx context.Context, d *desk) error {
 	if c.Revision == 0 {
 		c.Revision = r.Revision
 	}
-	o, err := edge.DeleteNumber(ctx, r.PublicNumber, c.Revision)
+	o, err := edge.DeleteNumberWithReason(ctx, r.PublicNumber, c.Revision, c.Reason)
 	if err != nil {
 		return err
 	}

@@ -64,6 +64,9 @@ func (c *restoreCmd) Run(ctx context.Context, d *desk) error {
 	if err := r.run(ctx); err != nil {
 		return fmt.Errorf("%w; the same command goes on with it", err)
 	}
+	if err := r.history(ctx); err != nil {
+		return fmt.Errorf("everything but the history of number records is restored: %w; run the same command again, at an edge of this release", err)
+	}
 	if err := d.show(r, r.drawOutcome); err != nil {
 		return err
 	}
@@ -85,6 +88,7 @@ type restoring struct {
 	Plan      admin.RestorePlan       `json:"plan"`
 	Written   int                     `json:"numbers_written"`
 	Kept      int                     `json:"numbers_kept"`
+	History   int                     `json:"history_entries"`
 	Documents admin.RestoredDocuments `json:"documents"`
 	Differ    []admin.DifferentSide   `json:"differ"`
 	NotReady  string                  `json:"not_ready,omitempty"`
@@ -252,6 +256,9 @@ const mostDiffering = 100
 
 func (r *restoring) drawOutcome(p *paper) {
 	p.line("%s written, %d kept that were newer; %s written, %d kept", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
+	if r.History > 0 {
+		p.line("%s added to the history of number records", count(r.History, "change"))
+	}
 	for i, x := range r.Differ {
 		if i == mostDiffering {
 			p.line("%s", p.in(bad, fmt.Sprintf("and %d more; --json has them all", len(r.Differ)-i)))

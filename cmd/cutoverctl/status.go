@@ -80,6 +80,10 @@ func (o overview) draw(p *paper) {
 	for i := range o.Leaving {
 		p.line("%s", p.in(bad, "leaving: "+o.Leaving[i].PortOut.Says))
 	}
+	if len(o.Overrides) > 0 {
+		p.line("")
+		drawOverrides(p, o.Overrides, o.OverrideCount)
+	}
 	if len(o.Listeners) == 0 {
 		return
 	}

@@ -37,6 +37,7 @@ func Pages() (all []Page) {
 			{"trunks", "let a carrier in, name the gateways, encrypt"},
 			{"numbers", "import, export and compare number records: CSV, Excel, JSON"},
 			{"daily", "switch a number with one command, run many ports at once, hold every flip"},
+			{"history", "see who changed a number; overrides; changes that need a second person"},
 			{"forwarding", "reach legacy lines and voice platforms: destinations, gateway passwords, presets, STIR/SHAKEN"},
 			{"qa", "test calls with one command or with SIPp"},
 			{"words", "the vocabulary"},

@@ -29,6 +29,7 @@ type importCmd struct {
 	File string `arg:"" placeholder:"FILE" help:"CSV, an Excel workbook or JSON; a line names the columns, public_number and routing_authority at least; - is standard input."`
 	RedisFlags
 	fileFlags
+	reasonFlag
 	DryRun  bool   `help:"Print what would change and what would be refused, and write nothing."`
 	Restart bool   `help:"Begin anew, where an import of this file was interrupted. Without it that one goes on: its note lies beside the file as FILE.importing."`
 	Report  string `placeholder:"FILE" help:"Write every mistake and every refusal to this file too, as CSV: line, column, found, expected. At most 10000."`
@@ -70,7 +71,11 @@ func (c *importCmd) Run(ctx context.Context, s streams) error {
 	}
 	bar := progress.New(len(rows), s.Err)
 	began := time.Now()
-	told, err := store.Import(ctx, rows, feed.ImportOptions{Operation: begun.Operation, Since: begun.Since, DryRun: c.DryRun, Progress: bar.Add})
+	var told feed.Summary
+	err = c.writeFile(ctx, store, "import", c.File, sum, c.DryRun, func(ctx context.Context) (err error) {
+		told, err = store.Import(ctx, rows, feed.ImportOptions{Operation: begun.Operation, Since: begun.Since, DryRun: c.DryRun, Progress: bar.Add})
+		return err
+	})
 	bar.End()
 	if err == nil {
 		c.ended()
@@ -87,6 +92,13 @@ func reportImport(s streams, name string, rows int, sum feed.Summary, failed err
 			break
 		}
 		fmt.Fprintf(s.Err, "%s:%d: %v\n", name, r.Line, r.Err)
+	}
+	for i, w := range sum.Warnings {
+		if i == maxRefusals {
+			fmt.Fprintf(s.Err, "%s: and %d more warnings\n", name, len(sum.Warnings)-maxRefusals)
+			break
+		}
+		fmt.Fprintf(s.Err, "%s:%d: warning: %v\n", name, w.Line, w.Err)
 	}
 	line := fmt.Sprintf("%s: %d created, %d unchanged, %d updated, %d refused", name, sum.Created, sum.Unchanged, sum.Updated, len(sum.Refused))
 	switch {

@@ -82,6 +82,7 @@ type reconcileCmd struct {
 	File string `arg:"" placeholder:"FILE" help:"As for import."`
 	RedisFlags
 	fileFlags
+	reasonFlag
 	Delete bool `help:"Delete numbers that the file does not have. Without it they are left alone and counted."`
 	DryRun bool `help:"Print the differences and what would be refused, and write nothing."`
 }
@@ -90,7 +91,7 @@ type reconcileCmd struct {
 // one that was compared. routing_authority is never changed here.
 func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 	name := input.Name(c.File)
-	file, _, err := c.readFile(ctx, s, c.File, time.Now())
+	file, sha256, err := c.readFile(ctx, s, c.File, time.Now())
 	if err != nil {
 		return err
 	}
@@ -123,13 +124,15 @@ func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 			return badConfig{fmt.Errorf("%s: --delete is refused: %w; resolve the warnings above; nothing was written", name, err)}
 		}
 	}
-	began := time.Now()
-	bar := progress.New(len(writes), s.Err)
-	sum, err := store.Import(ctx, writes, feed.ImportOptions{DryRun: c.DryRun, Progress: bar.Add})
-	bar.End()
-	sum.Unchanged += len(rows) - len(writes)
-	err = reportImport(s, name, len(rows), sum, err, time.Since(began), c.DryRun)
-	return errors.Join(err, c.settle(ctx, s, store, name, extra))
+	return c.writeFile(ctx, store, "reconcile", c.File, sha256, c.DryRun, func(ctx context.Context) error {
+		began := time.Now()
+		bar := progress.New(len(writes), s.Err)
+		sum, err := store.Import(ctx, writes, feed.ImportOptions{DryRun: c.DryRun, Progress: bar.Add})
+		bar.End()
+		sum.Unchanged += len(rows) - len(writes)
+		err = reportImport(s, name, len(rows), sum, err, time.Since(began), c.DryRun)
+		return errors.Join(err, c.settle(ctx, s, store, name, extra))
+	})
 }
 
 // checkDeletions refuses to delete numbers that may be missing from the rows only
@@ -168,11 +171,12 @@ func (c *reconcileCmd) settle(ctx context.Context, s streams, store *feed.Store,
 	defer bar.End()
 	for _, d := range extra {
 		var conflict *feed.ConflictError
+		var inCutover *feed.InCutoverError
 		_, err := store.Delete(ctx, operation, d.Number, feed.Expect(d.Revision))
 		switch {
 		case err == nil:
 			deleted++
-		case errors.As(err, &conflict):
+		case errors.As(err, &conflict), errors.As(err, &inCutover):
 			refused++
 			fmt.Fprintln(s.Err, err)
 		default:

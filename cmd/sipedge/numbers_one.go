@@ -84,6 +84,7 @@ type setCmd struct {
 	Fields []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Such as legacy_route=old; without a value the field is cleared. A new number needs routing_authority."`
 	RedisFlags
 	countryFlag
+	reasonFlag
 	Revision uint64 `help:"Only if the record is still at this revision, as get printed it."`
 	DryRun   bool   `help:"Say what would be done, and write nothing."`
 }
@@ -125,7 +126,10 @@ func (c *setCmd) Run(ctx context.Context, s streams) error {
 	if c.Revision != 0 {
 		row.Expect = feed.Expect(c.Revision)
 	}
-	sum, err := store.Import(ctx, []feed.Row{row}, feed.ImportOptions{DryRun: c.DryRun})
+	sum, err := store.Import(c.attribute(ctx, "cli", ""), []feed.Row{row}, feed.ImportOptions{DryRun: c.DryRun})
+	for _, w := range sum.Warnings {
+		fmt.Fprintln(s.Err, "warning:", w.Err)
+	}
 	word := "unchanged"
 	switch {
 	case err != nil:
@@ -153,6 +157,7 @@ type deleteCmd struct {
 	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"Such as +12025550143, or a range."`
 	RedisFlags
 	countryFlag
+	reasonFlag
 	Revision uint64 `help:"Only if the record is still at this revision; for a single number."`
 	DryRun   bool   `help:"Say what would be done, and write nothing."`
 }
@@ -172,6 +177,14 @@ func (c *deleteCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer done()
+	ctx = c.attribute(ctx, "cli", "")
+	if len(all) == 1 || c.DryRun {
+		return c.delete(ctx, s, store, all)
+	}
+	return store.Batch(ctx, "", func(ctx context.Context) error { return c.delete(ctx, s, store, all) })
+}
+
+func (c *deleteCmd) delete(ctx context.Context, s streams, store *feed.Store, all []e164.Number) error {
 	operation := "delete-" + rand.Text()
 	for _, n := range all {
 		was, ok, err := store.Get(ctx, n)
@@ -186,13 +199,14 @@ func (c *deleteCmd) Run(ctx context.Context, s streams) error {
 		switch {
 		case c.Revision != 0 && (!ok || was.Revision != c.Revision):
 			return &feed.ConflictError{Number: n, Expected: expect, Current: was.Revision}
-		case ok && !c.DryRun:
-			if _, err := store.Delete(ctx, operation, n, expect); err != nil {
-				return err
-			}
-			fallthrough
+		case ok && c.DryRun:
+			word, err = "deleted", store.CheckDelete(ctx, n)
 		case ok:
 			word = "deleted"
+			_, err = store.Delete(ctx, operation, n, expect)
+		}
+		if err != nil {
+			return err
 		}
 		if err := tell(s, c.DryRun, n, word); err != nil {
 			return err
@@ -205,12 +219,13 @@ type reapplyCmd struct {
 	File string `arg:"" placeholder:"FILE" help:"As for import, with the column revision: the revision that was lost."`
 	RedisFlags
 	fileFlags
+	reasonFlag
 }
 
 // Run writes what Redis holds no newer word about, its routing_authority too.
 func (c *reapplyCmd) Run(ctx context.Context, s streams) error {
 	name := input.Name(c.File)
-	rows, _, err := c.read(ctx, s, c.File, time.Time{}) // what was lost had begun when it was given
+	rows, sha256, err := c.read(ctx, s, c.File, time.Time{}) // what was lost had begun when it was given
 	if err != nil {
 		return err
 	}
@@ -225,7 +240,11 @@ func (c *reapplyCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer done()
-	counts, err := store.ReapplyAll(ctx, lost)
+	var counts map[feed.Outcome]int
+	err = c.writeFile(ctx, store, "reapply", c.File, sha256, false, func(ctx context.Context) (err error) {
+		counts, err = store.ReapplyAll(ctx, lost)
+		return err
+	})
 	if _, err := fmt.Fprintf(s.Out, "%s: %d created, %d updated, %d overruled by newer records\n",
 		name, counts[feed.Created], counts[feed.Updated], counts[feed.Overruled]); err != nil {
 		return err

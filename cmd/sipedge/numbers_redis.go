@@ -11,7 +11,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/logging"
 
+	"github.com/speakops/sipedge/cmd/sipedge/internal/access"
 	"github.com/speakops/sipedge/cmd/sipedge/internal/server"
+	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/routing/feed"
 )
 
@@ -25,13 +27,19 @@ type RedisFlags struct {
 // open is the store, reached; done closes it.
 func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, done func(), err error) {
 	redis.SetLogger(&logging.VoidLogger{}) // what goes wrong is told once, by the command
-	options, prefix, storeOptions, err := c.store(s)
+	t, err := c.target(s)
 	if err != nil {
 		return nil, nil, err
 	}
-	rdb := redis.NewUniversalClient(options)
-	done = func() { _ = rdb.Close() }
-	store, err = feed.NewStore(rdb, prefix, storeOptions)
+	rdb, reader := redis.NewUniversalClient(t.writer), redis.NewUniversalClient(t.reader)
+	done = func() { _, _ = rdb.Close(), reader.Close() }
+	guard := &access.CommandGuard{Config: t.settings, Denied: func() {
+		fmt.Fprintln(s.Err, "warning: this Redis user may not read cutovers, so the two-person rule is applied by porting_state only; see sipedge manual redis")
+	}}
+	t.store.Guard = guard
+	if store, err = feed.NewStore(rdb, t.prefix, t.store); err == nil {
+		guard.Chain, err = ledger.New(reader, t.prefix, ledger.Options{})
+	}
 	if err != nil {
 		done()
 		return nil, nil, badConfig{fmt.Errorf("--prefix: %w", err)}
@@ -43,28 +51,41 @@ func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, do
 	return store, done, nil
 }
 
-// store is how to reach Redis, below which prefix, and the rules for writing records.
-func (c *RedisFlags) store(s streams) (*redis.UniversalOptions, string, feed.StoreOptions, error) {
+// target is how to reach Redis, below which prefix, and the rules for writing records.
+type target struct {
+	writer   *redis.UniversalOptions
+	reader   *redis.UniversalOptions // for the cutovers, which redis.writer may not be allowed to read
+	prefix   string
+	store    feed.StoreOptions
+	settings *access.Settings // nil without --config
+}
+
+func (c *RedisFlags) target(s streams) (t target, err error) {
 	if c.Config == "" {
 		o, err := redisAt(c.Redis)
-		return o, c.Prefix, feed.StoreOptions{OverrideLead: 3 * time.Second}, err
+		return target{writer: o, reader: o, prefix: c.Prefix, store: feed.StoreOptions{OverrideLead: 3 * time.Second}}, err
 	}
 	edge, _, err := load(c.Config, s.Err)
 	if err != nil {
-		return nil, "", feed.StoreOptions{}, err
+		return t, err
 	}
 	if edge.Redis.Mode == "embedded" {
-		return nil, "", feed.StoreOptions{}, badConfig{fmt.Errorf("%s: redis.mode embedded lives only inside `sipedge dev`; name a Redis that other programs can reach", c.Config)}
+		return t, badConfig{fmt.Errorf("%s: redis.mode embedded lives only inside `sipedge dev`; name a Redis that other programs can reach", c.Config)}
 	}
 	routes, err := edge.World()
 	if err != nil {
-		return nil, "", feed.StoreOptions{}, badConfig{err}
+		return t, badConfig{err}
 	}
-	o, own, err := edge.Redis.WriterOptions()
-	if err == nil && !own {
-		o, err = edge.Redis.Options()
+	reader, err := edge.Redis.Options()
+	if err != nil {
+		return t, err
 	}
-	return server.WithBulkTimeouts(o), edge.Redis.Prefix, feed.StoreOptions{OverrideLead: edge.Cutover.Lead, Routes: &routes}, err
+	writer, own, err := edge.Redis.WriterOptions()
+	if !own {
+		writer = reader
+	}
+	return target{server.WithBulkTimeouts(writer), server.WithBulkTimeouts(reader), edge.Redis.Prefix,
+		feed.StoreOptions{OverrideLead: edge.Cutover.Lead, Routes: &routes}, access.FromConfig(edge)}, err
 }
 
 // badAddress says nothing of what --redis held: a password may be in it.

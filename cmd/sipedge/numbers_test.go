@@ -116,7 +116,7 @@ func TestNumbersImportByConfiguration(t *testing.T) {
 	if code != exitOK || !strings.Contains(out, "1 created") {
 		t.Fatalf("code %d\n%s%s", code, out, errs)
 	}
-	if keys := m.Keys(); len(keys) != 5 || !strings.HasPrefix(keys[0], "mine:n:{p") {
+	if keys := m.Keys(); len(keys) != 7 || !strings.HasPrefix(keys[0], "mine:n:{p") {
 		t.Fatalf("keys: %v", keys)
 	}
 	if _, errs, code := numbers(t, "import", path, "--config", file(t, "bad.yaml", "nonsense: 1\n")); code != exitConfig || !strings.Contains(errs, "bad.yaml") {

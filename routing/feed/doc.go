@@ -17,9 +17,12 @@
 //	{prefix}:n:{p07}:meta          hash    incarnation, seq, digest, count, refreshed (expiry of answers)
 //	{prefix}:n:{p07}:answers       hash    first answers to recent operations
 //	{prefix}:n:{p07}:order         list    those operations, oldest first
+//	{prefix}:n:{p07}:history       hash    number -> who changed what; see history.go
+//	{prefix}:n:{p07}:history_deleted  list    deleted numbers whose history is kept
+//	{prefix}:n:{p07}:history_outbox   stream  changes for the journal; see outbox.go
 //
 // (The outer braces stand for the configured prefix, the inner ones are
-// written.) Every key, number record or not, is written by put.lua alone.
+// written.) Records and their streams are written by put.lua alone.
 //
 // seq grows by exactly one with every write of a partition, so a reader knows
 // that it missed nothing. The incarnation is drawn when a partition is written
@@ -28,7 +31,7 @@
 // SHA-1("number:revision"): two stores with equal digests hold equal records. A
 // revision is the microsecond of store time at which it was written, or one
 // more than the one before if the clock did not advance. A deleted number
-// leaves a tombstone: a record with nothing but its revision.
+// leaves a tombstone: a record with only its revision and held_by, its last side.
 //
 // # A full load
 //

@@ -249,11 +249,12 @@ func TestBurstLongerThanOneRead(t *testing.T) {
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
 	n := legacy(nth(1))
+	put(t, s, n) // loads the script
 	keys, _ := s.call(&change{verb: "put", number: n.PublicNumber})
 	_, err := rdb.Pipelined(context.Background(), func(pipe redis.Pipeliner) error {
 		for i := range 3 * atOnce {
 			_, args := s.call(&change{verb: "put", number: n.PublicNumber, set: []string{"routing_authority", "legacy", "customer_assignment", fmt.Sprint(i)}})
-			pipe.Eval(context.Background(), putSource, keys, args...)
+			pipe.EvalSha(context.Background(), putScript.Hash(), keys, args...)
 		}
 		return nil
 	})

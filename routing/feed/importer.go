@@ -28,6 +28,7 @@ type Refusal struct {
 type Summary struct {
 	Created, Unchanged, Updated int
 	Refused                     []Refusal // in order of lines
+	Warnings                    []Refusal // about rows that were accepted, in order of lines
 }
 
 // Rows is how many rows have been dealt with.
@@ -42,8 +43,25 @@ const importPage = 256
 // were answered; doing it again, with the same Operation and Since, finishes the
 // rest and still finds what others wrote meanwhile.
 //
+// Several rows are one Batch.
+//
 // Errors: *AwayError, or the context's.
-func (s *Store) Import(ctx context.Context, rows []Row, o ImportOptions) (Summary, error) {
+func (s *Store) Import(ctx context.Context, rows []Row, o ImportOptions) (sum Summary, err error) {
+	if len(rows) <= 1 || o.DryRun {
+		return s.importRows(ctx, rows, o)
+	}
+	err = s.Batch(ctx, "", func(ctx context.Context) (err error) {
+		sum, err = s.importRows(ctx, rows, o)
+		return err
+	})
+	return sum, err
+}
+
+func (s *Store) importRows(ctx context.Context, rows []Row, o ImportOptions) (Summary, error) {
+	rules, err := s.rules(ctx)
+	if err != nil {
+		return Summary{}, err
+	}
 	if o.Workers <= 0 {
 		o.Workers = 4
 	}
@@ -61,6 +79,7 @@ func (s *Store) Import(ctx context.Context, rows []Row, o ImportOptions) (Summar
 	}
 	for i, err := range refused {
 		results[i] = rowResult{done: true, err: err}
+		batchOf(ctx).count(rows[i].Number, "", false)
 	}
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(o.Workers)
@@ -69,7 +88,13 @@ func (s *Store) Import(ctx context.Context, rows []Row, o ImportOptions) (Summar
 		g.Go(func() error { return im.write(ctx, rows[from:to], results[from:to]) })
 	}
 	err = g.Wait()
-	return summarise(rows, results), err
+	sum := summarise(rows, results)
+	for i, r := range results {
+		if r.done && r.err == nil {
+			sum.Warnings = append(sum.Warnings, rules.checkRoutes(&rows[i])...)
+		}
+	}
+	return sum, err
 }
 
 type rowResult struct {
@@ -107,19 +132,26 @@ type importer struct {
 // write sends one pipeline of script calls.
 func (im *importer) write(ctx context.Context, rows []Row, results []rowResult) error {
 	s := im.store
-	im.load.Do(func() { im.loadErr = s.loadScript(ctx) })
+	im.load.Do(func() { im.loadErr = s.loadScript(ctx, putScript) })
 	if im.loadErr != nil {
 		return &AwayError{Address(s.rdb), im.loadErr}
 	}
 	changes := make([]*change, len(rows))
 	cmds := make([]*redis.Cmd, len(rows))
-	_, _ = s.rdb.Pipelined(ctx, func(pipe redis.Pipeliner) error {
-		for i := range rows {
-			if results[i].done {
-				continue
-			}
+	for i := range rows {
+		if !results[i].done {
 			changes[i] = rows[i].change(im.verb, im.opts.Operation)
 			changes[i].since = im.opts.Since
+		}
+	}
+	if err := s.prepare(ctx, changes...); err != nil {
+		return err
+	}
+	_, _ = s.rdb.Pipelined(ctx, func(pipe redis.Pipeliner) error {
+		for i := range rows {
+			if changes[i] == nil {
+				continue
+			}
 			keys, args := s.call(changes[i])
 			cmds[i] = pipe.EvalSha(ctx, putScript.Hash(), keys, args...)
 		}
@@ -148,8 +180,8 @@ func (im *importer) write(ctx context.Context, rows []Row, results []rowResult) 
 }
 
 // loadScript puts the script on every master, so that a row costs its values only.
-func (s *Store) loadScript(ctx context.Context) error {
-	load := func(ctx context.Context, m redis.Cmdable) error { return putScript.Load(ctx, m.(redis.Scripter)).Err() }
+func (s *Store) loadScript(ctx context.Context, script *redis.Script) error {
+	load := func(ctx context.Context, m redis.Cmdable) error { return script.Load(ctx, m.(redis.Scripter)).Err() }
 	if err := (&source{rdb: s.rdb}).masters(ctx, load); err != nil {
 		return fmt.Errorf("loading the script: %w", err)
 	}

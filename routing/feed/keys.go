@@ -72,6 +72,8 @@ func (k *keys) changes(p int) string { return k.tags[p] + "changes" }
 func (k *keys) meta(p int) string    { return k.tags[p] + "meta" }
 func (k *keys) answers(p int) string { return k.tags[p] + "answers" }
 func (k *keys) order(p int) string   { return k.tags[p] + "order" }
+func (k *keys) history(p int) string { return k.tags[p] + "history" }
+func (k *keys) outbox(p int) string  { return k.tags[p] + "history_outbox" }
 
 // pattern matches the records of one partition, or of all when p is negative.
 // The plus keeps the partition's other keys out.

@@ -68,16 +68,21 @@ func (s *Store) Reapply(ctx context.Context, operation string, lost Lost) (Resul
 
 // ReapplyAll applies a whole list again and counts the outcomes. Operations are
 // named by number and lost revision, so that doing it twice is doing it once.
-// The first error ends it.
+// The first error ends it. The list is one Batch.
 func (s *Store) ReapplyAll(ctx context.Context, all []Lost) (map[Outcome]int, error) {
 	counts := make(map[Outcome]int)
-	for i := range all {
-		n := &all[i].Number
-		r, err := s.Reapply(ctx, "reapply-"+strconv.FormatUint(n.Revision, 10), all[i])
-		if err != nil {
-			return counts, fmt.Errorf("after %d of %d: %w", i, len(all), err)
-		}
-		counts[r.Outcome]++
+	if len(all) == 0 {
+		return counts, nil
 	}
-	return counts, nil
+	return counts, s.Batch(ctx, "", func(ctx context.Context) error {
+		for i := range all {
+			n := &all[i].Number
+			r, err := s.Reapply(ctx, "reapply-"+strconv.FormatUint(n.Revision, 10), all[i])
+			if err != nil {
+				return fmt.Errorf("after %d of %d: %w", i, len(all), err)
+			}
+			counts[r.Outcome]++
+		}
+		return nil
+	})
 }

@@ -1,8 +1,8 @@
--- Writes one number record, its entry in the change stream and the partition's
--- meta together, or nothing at all. Every refusal comes before the first write,
+-- Writes one number record, its history, its entry in the change stream and the
+-- partition's meta together, or nothing at all. Every refusal comes before the first write,
 -- and the first write is one that a full or read-only store refuses.
 --
--- KEYS  1 record  2 changes  3 meta  4 answers  5 order   (one partition)
+-- KEYS  1 record  2 changes  3 meta  4 answers  5 order  6 history   (one partition)
 -- ARGV  1 verb: put, delete, plan (a put that only says what it would do),
 --         settle (a put of an existing record that may change who holds it), or
 --         restore and bury: a put and a delete that the store has forgotten
@@ -15,7 +15,11 @@
 --       10 tombstones expire after (ms)  11 lead of overrides (us)
 --       12..14 states that may precede the one asked for, as ',a,b,': for local
 --       and mobile, toll_free, and unknown numbers
---       15 count of pairs that follow; the rest are pairs that hold for a new record only
+--       15 the author's columns of the history entry
+--       16 'FLAGS MAX CUTOVER', or '' for no rules: flag s applies the two-person rule and
+--       j reports to the outbox; MAX bounds an override (us, 0 for no limit); CUTOVER is
+--       the number's live cutover ('' for none, '?' for unknown)
+--       17 count of pairs that follow; the rest are pairs that hold for a new record only
 --
 -- Answers status|revision|detail.
 
@@ -23,6 +27,7 @@
 -- number, and most of a row's cost is calls.
 local call, pcall = redis.call, redis.pcall
 local record, changes, meta, answers, order = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5]
+local history = KEYS[6]
 local verb, number, operation, fingerprint, expect = ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5]
 
 -- A script is not rolled back: a key of the wrong type must be found first. A
@@ -79,6 +84,9 @@ if was.revision then
   if not before then return 'garbage|0|revision' end
 end
 
+local past = pcall('HGET', history, number)
+if failed(past) then return wrong(history, 'hash') end
+
 local about = pcall('HMGET', meta, 'incarnation', 'seq', 'digest', 'count', 'refreshed')
 if failed(about) then return wrong(meta, 'hash') end
 local seq, count = counted(about[2] or '0'), tonumber(about[4] or '0')
@@ -95,7 +103,7 @@ local refresh = not refreshed or now < refreshed or now - refreshed > lasting * 
 local committed = false
 
 local function answer(status, revision, detail)
-  local text = status .. '|' .. whole(revision) .. '|' .. (detail or '')
+  local text = status .. '|' .. (committed and revision or whole(revision)) .. '|' .. (detail or '')
   if operation ~= '' and verb ~= 'plan' then
     call('HSET', answers, answered_as, fingerprint .. text)
     call('RPUSH', order, answered_as)
@@ -128,7 +136,7 @@ elseif (expect == 'absent' and alive) or
 end
 
 local function digest(revision, sign)
-  local sum = redis.sha1hex(number .. ':' .. whole(revision))
+  local sum = redis.sha1hex(number .. ':' .. revision)
   high = (high + sign * tonumber(string.sub(sum, 1, 12), 16)) % 281474976710656
   low = (low + sign * tonumber(string.sub(sum, 13, 24), 16)) % 281474976710656
 end
@@ -137,46 +145,78 @@ end
 -- and meta follow, and nothing refuses them any more.
 local function commit(revision, now_alive, entry)
   if alive and was.revision then
-    digest(before, -1)
+    digest(whole(before), -1)
     count = count - 1
   end
   if now_alive then
     digest(revision, 1)
     count = count + 1
   end
-  local stamp = operation ~= '' and refresh and now or refreshed or 0
-  call('HSET', meta, 'incarnation', about[1] or ARGV[6], 'seq', whole(seq + 1),
-    'digest', whole(high) .. ':' .. whole(low), 'count', whole(count), 'refreshed', whole(stamp))
+  local stamp = operation ~= '' and refresh and whole(now) or refreshed and about[5] or '0'
+  local next_seq = whole(seq + 1)
+  call('HSET', meta, 'incarnation', about[1] or ARGV[6], 'seq', next_seq,
+    'digest', whole(high) .. ':' .. whole(low), 'count', whole(count), 'refreshed', stamp)
   call('XADD', changes, 'MAXLEN', '~', ARGV[7], '*',
-    'seq', whole(seq + 1), 'revision', whole(revision), 'public_number', number, unpack(entry))
+    'seq', next_seq, 'revision', revision, 'public_number', number, unpack(entry))
   committed = true
 end
 
-local revision = math.max(before + 1, floor + 1, now)
+local revision = whole(math.max(before + 1, floor + 1, now))
+
+-- The history names a field by its position: add new ones at the end.
+local vocabulary = {'number_type', 'porting_state', 'routing_authority', 'original_assignee',
+  'current_serving_provider', 'losing_provider', 'underlying_carrier', 'customer_assignment', 'lrn',
+  'legacy_route', 'speakops_route',
+  'override', 'override_from', 'override_until', 'override_reason', 'override_author',
+  'legacy_destination', 'speakops_destination'}
+
+local flags, override_max, cutover = string.match(ARGV[16], '^(%a*) (%d+) (.*)$')
+if not flags then flags, override_max, cutover = '', '0', '' end
+if cutover == '?' and was.porting_state ~= 'armed' then cutover = '' end
+
+-- held_by is the last side that held the number. It outlives a deletion.
+local held_by = was.routing_authority ~= 'none' and was.routing_authority or was.held_by
+
+-- append_history adds the entry of this write. diff has field, old and new value of each change.
+local function append_history(outcome, diff, rerouted)
+  local previous = floor > 0 and expect or was.revision or '0'
+  local line = revision .. '\t' .. previous .. outcome .. ARGV[15] .. table.concat(diff) .. '\n'
+  call('HSET', history, number, past and trim_history(past .. line) or line)
+  if rerouted and string.find(flags, 'j', 1, true) then
+    -- The record is written, so an outbox of the wrong type must not end the script.
+    pcall('XADD', history .. '_outbox', 'MAXLEN', '~', 10000, '*', 'public_number', number, 'entry', line)
+  end
+end
 
 if verb == 'delete' then
   if not alive then return answer('absent', before) end
-  call('HSET', record, 'tombstone', '1', 'revision', whole(revision))
-  local gone = {}
+  if cutover ~= '' then return answer('in_cutover', before, cutover) end
+  call('HSET', record, 'tombstone', '1', 'revision', revision, unpack(held_by and {'held_by', held_by} or {}))
+  local gone, diff = {}, {}
   for field in pairs(was) do
-    if field ~= 'revision' then gone[#gone + 1] = field end
+    if field ~= 'revision' and field ~= 'held_by' then gone[#gone + 1] = field end
+  end
+  for i, field in ipairs(vocabulary) do
+    if was[field] then diff[#diff + 1] = string.char(9, 96 + i, 9) .. was[field] .. '\t' end
   end
   if #gone > 0 then call('HDEL', record, unpack(gone)) end
   call('PEXPIRE', record, ARGV[10])
   commit(revision, false, {'tombstone', '1'})
-  return answer('deleted', revision)
+  append_history('\td\t', diff, true)
+  retire_history(history, number, revision)
+  return answer('deleted', revision, 'rerouted')
 end
 
 if verb == 'settle' and not alive then return answer('absent', before) end
 
 local given = {}
-local pairs_given = 15 + 2 * tonumber(ARGV[15])
-for i = 16, pairs_given, 2 do given[ARGV[i]] = ARGV[i + 1] end
+local pairs_given = 17 + 2 * tonumber(ARGV[17])
+for i = 18, pairs_given, 2 do given[ARGV[i]] = ARGV[i + 1] end
 if not alive then
   for i = pairs_given + 1, #ARGV, 2 do
     if given[ARGV[i]] == nil then given[ARGV[i]] = ARGV[i + 1] end
   end
-  was = {}
+  was = {revision = was.revision}
 end
 local function then_is(field)
   if given[field] ~= nil then return given[field] end
@@ -218,17 +258,12 @@ elseif given.override then
   end
 end
 
-local vocabulary = {'number_type', 'porting_state', 'routing_authority', 'original_assignee',
-  'current_serving_provider', 'losing_provider', 'underlying_carrier', 'customer_assignment', 'lrn',
-  'legacy_route', 'speakops_route',
-  'override', 'override_from', 'override_until', 'override_reason', 'override_author',
-  'legacy_destination', 'speakops_destination'}
-
-local set, drop, changed = {}, {}, not alive or verb == 'restore'
-for _, field in ipairs(vocabulary) do
+local set, drop, diff, changed = {}, {}, {}, not alive or verb == 'restore'
+for i, field in ipairs(vocabulary) do
   local value = given[field]
   if value ~= nil and value ~= (was[field] or '') then
     changed = true
+    diff[#diff + 1] = string.char(9, 96 + i, 9) .. (was[field] or '') .. '\t' .. value
     if value == '' then
       drop[#drop + 1] = field
     else
@@ -241,12 +276,32 @@ if not changed then return answer('unchanged', before) end
 -- Who wrote later was somebody else, or this writer before it was interrupted: then
 -- the record says the same already.
 if newest and before > newest then return answer('conflict', before, alive and 'later' or 'gone') end
+
+local function differs(field) return given[field] ~= nil and given[field] ~= (was[field] or '') end
+local new_path = differs('legacy_route') or differs('speakops_route') or differs('legacy_destination') or differs('speakops_destination')
+local new_override = differs('override') or differs('override_from') or differs('override_until')
+local side = given.routing_authority
+
+-- Restoring a record that Redis has no trace of needs no approval.
+if found or verb ~= 'restore' then
+  if string.find(flags, 's', 1, true) then
+    if held_by and differs('routing_authority') and side ~= 'none' and side ~= held_by then return answer('approval', before, 'side ' .. held_by) end
+    if new_path and cutover ~= '' then return answer('approval', before, 'path ' .. cutover) end
+  end
+  if new_override and override_max ~= '0' and then_is('override') ~= '' then
+    local from, ends = counted(then_is('override_from')) or now, counted(then_is('override_until')) or 0
+    local shortened = not differs('override') and not differs('override_from') and ends < (counted(was.override_until) or 0)
+    if ends - from > tonumber(override_max) and not shortened then return answer('approval', before, 'override ' .. override_max) end
+  end
+end
+
 local status = alive and 'updated' or 'created'
 if verb == 'plan' then return answer(status, before) end
 
-call('HSET', record, 'public_number', number, 'revision', whole(revision), unpack(set))
+call('HSET', record, 'public_number', number, 'revision', revision, unpack(set))
 if not alive and found then
   drop[#drop + 1] = 'tombstone'
+  if side ~= 'none' then drop[#drop + 1] = 'held_by' end
   call('PERSIST', record)
 end
 if #drop > 0 then call('HDEL', record, unpack(drop)) end
@@ -265,4 +320,6 @@ end
 entry[#entry + 1] = 'layout' -- see fieldLayout
 entry[#entry + 1] = '2'
 commit(revision, true, entry)
-return answer(status, revision)
+local rerouted = new_path or new_override or differs('routing_authority')
+append_history(alive and '\tu\t' or '\tc\t', diff, rerouted)
+return answer(status, revision, rerouted and found and 'rerouted' or '')

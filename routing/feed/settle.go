@@ -28,7 +28,9 @@ func (s *Store) Settle(ctx context.Context, operation string, numbers []routing.
 	if serving != "" {
 		set = append(set, fieldCurrentServing, string(serving))
 	}
-	return s.amend(ctx, operation, numbers, set)
+	author := s.author(ctx)
+	author.Via, author.Source = "settling", operation
+	return s.amend(WithAuthor(ctx, author), operation, numbers, set)
 }
 
 // Advance writes a porting state into records that exist, where it is a legal step

@@ -21,7 +21,9 @@ import (
 )
 
 //go:embed put.lua
-var putSource string
+var putBody string
+
+var putSource = historySource + putBody
 
 var putScript = redis.NewScript(putSource)
 
@@ -41,6 +43,8 @@ type StoreOptions struct {
 	TombstoneFor time.Duration // how long a deletion is remembered; default 30 days
 	OverrideLead time.Duration // how far ahead an override begins at the earliest; default 0: not checked
 	Routes       Routes        // whose policies destinations must pass; nil: only the default policy is known
+	Guard        Guard         // nil: no change needs approval
+	Author       Author        // of writes whose context has none; see WithAuthor
 }
 
 // NewStore writes below prefix. A prefix that cannot be part of a key is an error.
@@ -118,7 +122,7 @@ type Result struct {
 // nothing and gets the first answer again.
 //
 // Errors: *ConflictError, *AuthorityError, *TransitionError, *OverrideError,
-// *FieldError, *OperationError, *KeyError, *AwayError.
+// *FieldError, *OperationError, *ApprovalError, *KeyError, *AwayError.
 func (s *Store) Put(ctx context.Context, operation string, n routing.Number, expect Expect) (Result, error) {
 	set := make([]string, 0, 2*len(vocabulary))
 	for i := range vocabulary {
@@ -163,7 +167,8 @@ func (s *Store) Now(ctx context.Context) (uint64, error) {
 	return earliest, s.away(err)
 }
 
-// Delete removes a record and leaves a tombstone. Errors are those of Put.
+// Delete removes a record and leaves a tombstone. Errors are those of Put, and
+// *InCutoverError.
 func (s *Store) Delete(ctx context.Context, operation string, n routing.PublicNumber, expect Expect) (Result, error) {
 	return s.write(ctx, &change{verb: "delete", number: n, operation: operation, expect: expect})
 }
@@ -198,6 +203,10 @@ type change struct {
 	state     string   // the porting_state asked for, if set or defaults hold one
 	set       []string // name, value, name, value
 	defaults  []string // the same, for a new record only
+
+	// Set by prepare.
+	author, rules string // arguments of the script
+	batch         *batchState
 }
 
 // expected is the fifth argument of the script.
@@ -236,12 +245,12 @@ func (c *change) fingerprint() string {
 func (s *Store) call(c *change) (keys []string, args []any) {
 	p := Partition(c.number)
 	k := s.keys
-	keys = []string{k.record(c.number), k.changes(p), k.meta(p), k.answers(p), k.order(p)}
+	keys = []string{k.record(c.number), k.changes(p), k.meta(p), k.answers(p), k.order(p), k.history(p)}
 	before := c.predecessors()
-	args = make([]any, 0, 15+len(c.set)+len(c.defaults))
+	args = make([]any, 0, 17+len(c.set)+len(c.defaults))
 	args = append(args, c.verb, c.number.String(), c.operation, c.fingerprint(), c.expected(), s.nonce,
 		s.opts.StreamLength, s.opts.Answers, s.opts.AnswersFor.Milliseconds(), s.opts.TombstoneFor.Milliseconds(),
-		s.opts.OverrideLead.Microseconds(), before[0], before[1], before[2], len(c.set)/2)
+		s.opts.OverrideLead.Microseconds(), before[0], before[1], before[2], c.author, c.rules, len(c.set)/2)
 	for _, v := range c.set {
 		args = append(args, v)
 	}
@@ -253,6 +262,9 @@ func (s *Store) call(c *change) (keys []string, args []any) {
 
 func (s *Store) write(ctx context.Context, c *change) (Result, error) {
 	if err := c.check(); err != nil {
+		return Result{}, err
+	}
+	if err := s.prepare(ctx, c); err != nil {
 		return Result{}, err
 	}
 	keys, args := s.call(c)
@@ -271,6 +283,7 @@ func (s *Store) understand(c *change, text string, err error) (Result, error) {
 	}
 	revision, _ := strconv.ParseUint(part[1], 10, 64)
 	detail := part[2]
+	c.batch.count(c.number, Outcome(part[0]), detail == "rerouted")
 	switch status := part[0]; status {
 	case string(Created), string(Updated), string(Unchanged), string(Deleted), string(NotThere), string(Overruled):
 		return Result{Outcome(status), revision}, nil
@@ -278,6 +291,10 @@ func (s *Store) understand(c *change, text string, err error) (Result, error) {
 		return Result{}, &ConflictError{c.number, c.expect, revision, c.since, detail == "gone"}
 	case "authority":
 		return Result{}, &AuthorityError{c.number, detail, c.value(fieldRoutingAuthority)}
+	case "approval":
+		return Result{}, &ApprovalError{c.number, approvalProblem(detail)}
+	case "in_cutover":
+		return Result{}, &InCutoverError{c.number, detail}
 	case "transition":
 		return Result{}, refusedStep(c, detail)
 	case "override_too_soon":

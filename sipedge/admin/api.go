@@ -9,6 +9,8 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/speakops/sipedge/routing/feed"
 )
 
 // Resource puts the operations of one thing on an API.
@@ -59,7 +61,7 @@ type answerOf[T any] struct{ Body T }
 // them, Out is the JSON body of the answer. An error that is no Problem is 500.
 func handle[In, Out any](a *API, op Op, fn func(context.Context, *In) (Out, error)) {
 	huma.Register(a.huma, a.operation(op), func(ctx context.Context, in *In) (*answerOf[Out], error) {
-		out, err := fn(ctx, in)
+		out, err := fn(feed.WithAuthor(ctx, AuthorOf(ctx, "")), in)
 		if err != nil {
 			return nil, problemOf(err)
 		}

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -84,6 +85,7 @@ type NumberPage struct {
 type NumberChange struct {
 	Fields map[string]string `json:"fields" doc:"By the words of a record; an empty value clears. A new number needs routing_authority, which an existing one never changes here: numbers change hands by a cutover." example:"{\"legacy_route\":\"old\"}"`
 	DryRun bool              `json:"dry_run,omitempty" doc:"Say what would be done, and do nothing."`
+	Reason string            `json:"reason,omitempty" maxLength:"256" doc:"For the history and the journal."`
 }
 
 // NumberOutcome is what a change came to.
@@ -92,6 +94,7 @@ type NumberOutcome struct {
 	Outcome      string `json:"outcome" enum:"created,updated,unchanged,deleted,absent"`
 	DryRun       bool   `json:"dry_run,omitempty"`
 	Revision     uint64 `json:"revision,omitempty"`
+	Warning      string `json:"warning,omitempty" doc:"The record names a route that is unknown or belongs to the other side."`
 }
 
 // NumberPath is the number that a path names.
@@ -113,7 +116,8 @@ type numberWrite struct {
 
 type numberDelete struct {
 	NumberPath
-	Match string `header:"If-Match" maxLength:"32" doc:"Only the record of this revision."`
+	Match  string `header:"If-Match" maxLength:"32" doc:"Only the record of this revision."`
+	Reason string `query:"reason" maxLength:"256" doc:"For the history and the journal."`
 }
 
 // numbers is the resource.
@@ -197,7 +201,11 @@ func matched(match string, there *routing.Number, ok bool) (feed.Expect, error) 
 	return feed.Expect(revision), nil
 }
 
-func (s *numbers) set(ctx context.Context, in *numberWrite) (out NumberOutcome, err error) {
+func (s *numbers) set(ctx context.Context, in *numberWrite) (NumberOutcome, error) {
+	return s.setAs(ctx, AuthorOf(ctx, cmp.Or(in.Body.Reason, in.Body.Fields["override_reason"])), in)
+}
+
+func (s *numbers) setAs(ctx context.Context, author feed.Author, in *numberWrite) (out NumberOutcome, err error) {
 	n, err := parseNumber(in.Number)
 	if err == nil {
 		err = s.writer()
@@ -209,7 +217,7 @@ func (s *numbers) set(ctx context.Context, in *numberWrite) (out NumberOutcome, 
 	if err != nil {
 		return out, storeProblem(err, false)
 	}
-	row, err := rowOf(ctx, n, in.Body.Fields, &was, ok)
+	row, err := rowOf(author.Who, n, in.Body.Fields, &was, ok)
 	if err != nil {
 		return out, err
 	}
@@ -219,7 +227,7 @@ func (s *numbers) set(ctx context.Context, in *numberWrite) (out NumberOutcome, 
 	if in.None == "*" {
 		row.Expect = feed.Absent
 	}
-	sum, err := s.store.Import(ctx, []feed.Row{row}, feed.ImportOptions{DryRun: in.Body.DryRun, Operation: OperationOf(ctx)})
+	sum, err := s.store.Import(feed.WithAuthor(ctx, author), []feed.Row{row}, feed.ImportOptions{DryRun: in.Body.DryRun, Operation: OperationOf(ctx)})
 	if err == nil && len(sum.Refused) > 0 {
 		err = sum.Refused[0].Err
 	}
@@ -227,6 +235,9 @@ func (s *numbers) set(ctx context.Context, in *numberWrite) (out NumberOutcome, 
 		return out, storeProblem(err, in.Match != "" || in.None != "")
 	}
 	out = NumberOutcome{PublicNumber: n.String(), Outcome: string(feed.Unchanged), DryRun: in.Body.DryRun}
+	for _, w := range sum.Warnings {
+		out.Warning = strings.TrimPrefix(out.Warning+"; "+w.Err.Error(), "; ")
+	}
 	switch {
 	case sum.Created > 0:
 		out.Outcome = string(feed.Created)
@@ -240,7 +251,7 @@ func (s *numbers) set(ctx context.Context, in *numberWrite) (out NumberOutcome, 
 }
 
 // rowOf makes the row that a change asks for. Who sets an override is its author.
-func rowOf(ctx context.Context, n routing.PublicNumber, fields map[string]string, was *routing.Number, ok bool) (feed.Row, error) {
+func rowOf(actor string, n routing.PublicNumber, fields map[string]string, was *routing.Number, ok bool) (feed.Row, error) {
 	var set []string
 	for name, value := range fields {
 		set = append(set, name+"="+value)
@@ -252,7 +263,6 @@ func rowOf(ctx context.Context, n routing.PublicNumber, fields map[string]string
 	if _, given := fields["revision"]; given {
 		return feed.Row{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "fields.revision: a revision is sent as If-Match")
 	}
-	actor := Actor(ctx)
 	switch author, given := fields["override_author"]; {
 	case fields["override"] == "":
 	case given && author != actor:
@@ -291,7 +301,7 @@ func (s *numbers) delete(ctx context.Context, in *numberDelete) (out NumberOutco
 	if err != nil {
 		return out, err
 	}
-	r, err := s.store.Delete(ctx, OperationOf(ctx), n, expect)
+	r, err := s.store.Delete(feed.WithAuthor(ctx, AuthorOf(ctx, in.Reason)), OperationOf(ctx), n, expect)
 	if err != nil {
 		return out, storeProblem(err, in.Match != "")
 	}

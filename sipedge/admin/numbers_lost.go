@@ -92,7 +92,7 @@ func reapply(ctx context.Context, edge LostNumbers, writer Reapplier) (Reapplied
 		return Reapplied{}, notAWriter()
 	}
 	some := edge.LostRecords(reapplyAtOnce)
-	counts, err := writer.ReapplyAll(ctx, some)
+	counts, err := writer.ReapplyAll(feed.WithAuthor(ctx, feed.Author{Who: Actor(ctx), Via: "reapply"}), some)
 	if err != nil {
 		return Reapplied{}, storeProblem(err, false)
 	}

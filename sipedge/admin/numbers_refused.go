@@ -17,6 +17,8 @@ func storeProblem(err error, asked bool) error {
 	var override *feed.OverrideError
 	var field *feed.FieldError
 	var operation *feed.OperationError
+	var approval *feed.ApprovalError
+	var inCutover *feed.InCutoverError
 	var away *feed.AwayError
 	problem := func(status int, because string) error {
 		p := NewProblem(status, because, "%s", err)
@@ -28,6 +30,10 @@ func storeProblem(err error, asked bool) error {
 		return problem(http.StatusPreconditionFailed, "conflict")
 	case errors.As(err, &conflict):
 		return problem(http.StatusConflict, "conflict")
+	case errors.As(err, &approval):
+		return problem(http.StatusConflict, "approval_required")
+	case errors.As(err, &inCutover):
+		return problem(http.StatusConflict, "number_in_cutover")
 	case errors.As(err, &authority):
 		return problem(http.StatusUnprocessableEntity, "authority_not_editable")
 	case errors.As(err, &transition), errors.As(err, &override), errors.As(err, &field):

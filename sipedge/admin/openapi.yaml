@@ -128,6 +128,14 @@ components:
         - action
         - digest
       type: object
+    ApprovingRequest:
+      additionalProperties: false
+      properties:
+        id:
+          type: string
+      required:
+        - id
+      type: object
     Batch:
       additionalProperties: false
       properties:
@@ -1550,6 +1558,20 @@ components:
         problem:
           $ref: "#/components/schemas/Problem"
       type: object
+    FieldChange:
+      additionalProperties: false
+      properties:
+        field:
+          type: string
+        from:
+          type: string
+        to:
+          type: string
+      required:
+        - field
+        - from
+        - to
+      type: object
     Finding:
       additionalProperties: false
       properties:
@@ -2499,6 +2521,10 @@ components:
           examples:
             - legacy_route: old
           type: object
+        reason:
+          description: For the history and the journal.
+          maxLength: 256
+          type: string
       required:
         - fields
       type: object
@@ -2596,6 +2622,9 @@ components:
           format: int64
           minimum: 0
           type: integer
+        warning:
+          description: The record names a route that is unknown or belongs to the other side.
+          type: string
       required:
         - public_number
         - outcome
@@ -2681,6 +2710,54 @@ components:
         - public_number
         - routing_authority
         - revision
+      type: object
+    NumberRequest:
+      additionalProperties: false
+      properties:
+        by:
+          type: string
+        expires:
+          format: date-time
+          type: string
+        fields:
+          additionalProperties:
+            type: string
+          type: object
+        id:
+          type: string
+        public_number:
+          type: string
+        reason:
+          type: string
+        revision:
+          description: Of the record when the change was requested; 0 if there was none. A later write voids the request.
+          format: int64
+          minimum: 0
+          type: integer
+      required:
+        - id
+        - public_number
+        - fields
+        - by
+        - revision
+        - expires
+      type: object
+    NumberRequestList:
+      additionalProperties: false
+      properties:
+        next:
+          description: Pass this as after to get the next page. Absent on the last page.
+          type: string
+        requests:
+          items:
+            $ref: "#/components/schemas/NumberRequest"
+          type: array
+        total:
+          description: Items that match the filter, on all pages. Only in a paged response.
+          format: int64
+          type: integer
+      required:
+        - requests
       type: object
     Offender:
       additionalProperties: false
@@ -3678,6 +3755,62 @@ components:
       required:
         - because
       type: object
+    RecordChange:
+      additionalProperties: false
+      properties:
+        approved_by:
+          type: string
+        at:
+          format: date-time
+          type: string
+        fields:
+          items:
+            $ref: "#/components/schemas/FieldChange"
+          type: array
+        outcome:
+          description: "unrecorded: an earlier release wrote it, or its entry is no longer kept."
+          enum:
+            - created
+            - updated
+            - deleted
+            - unrecorded
+          type: string
+        reason:
+          type: string
+        revision:
+          format: int64
+          minimum: 0
+          type: integer
+        source:
+          description: The file or cutover.
+          type: string
+        text:
+          description: A summary in one line.
+          type: string
+        via:
+          description: api, console, cli, import, reconcile, reapply, restore, order or settling.
+          type: string
+        who:
+          description: The name of a token, or user@host for sipedge numbers.
+          type: string
+      required:
+        - at
+        - revision
+        - outcome
+        - fields
+        - text
+      type: object
+    RecordChanges:
+      additionalProperties: false
+      properties:
+        changes:
+          description: Oldest first.
+          items:
+            $ref: "#/components/schemas/RecordChange"
+          type: array
+      required:
+        - changes
+      type: object
     RefusingPortOut:
       additionalProperties: false
       properties:
@@ -3802,6 +3935,20 @@ components:
       required:
         - text
       type: object
+    RequestingChange:
+      additionalProperties: false
+      properties:
+        fields:
+          additionalProperties:
+            type: string
+          description: As for set-number.
+          type: object
+        reason:
+          maxLength: 256
+          type: string
+      required:
+        - fields
+      type: object
     RestoreOf:
       additionalProperties: false
       properties:
@@ -3856,6 +4003,15 @@ components:
       required:
         - written
         - kept
+      type: object
+    RestoredHistory:
+      additionalProperties: false
+      properties:
+        added:
+          format: int64
+          type: integer
+      required:
+        - added
       type: object
     RestoredNumbers:
       additionalProperties: false
@@ -3919,6 +4075,17 @@ components:
           type: string
       required:
         - revision
+      type: object
+    RestoringHistory:
+      additionalProperties: false
+      properties:
+        numbers:
+          additionalProperties:
+            type: string
+          description: The stored history, by number.
+          type: object
+      required:
+        - numbers
       type: object
     RestoringNumbers:
       additionalProperties: false
@@ -4180,6 +4347,17 @@ components:
         numbers:
           format: int64
           type: integer
+        override_count:
+          description: Overrides that have not expired.
+          format: int64
+          type: integer
+        overrides:
+          description: The 20 of them that end first.
+          items:
+            $ref: "#/components/schemas/NumberRecord"
+          type:
+            - array
+            - "null"
         panics:
           format: int64
           minimum: 0
@@ -8584,6 +8762,88 @@ paths:
       summary: Write again what Redis has lost; what it holds that is newer stays
       tags:
         - numbers
+  /v1/number-requests:
+    get:
+      operationId: list-number-requests
+      parameters:
+        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The value of next in the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The value of next in the previous page.
+            maxLength: 1024
+            type: string
+        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            format: int64
+            minimum: 0
+            type: integer
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NumberRequestList"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - viewer
+      summary: List changes to number records that wait for approval
+      tags:
+        - numbers
   /v1/numbers:
     get:
       operationId: list-numbers
@@ -8725,6 +8985,14 @@ paths:
           schema:
             description: Only the record of this revision.
             maxLength: 32
+            type: string
+        - description: For the history and the journal.
+          explode: false
+          in: query
+          name: reason
+          schema:
+            description: For the history and the journal.
+            maxLength: 256
             type: string
       responses:
         "200":
@@ -8969,6 +9237,69 @@ paths:
       summary: Set fields of a number's record, or make one
       tags:
         - numbers
+  /v1/numbers/{number}/changes:
+    get:
+      operationId: get-number-changes
+      parameters:
+        - description: In E.164.
+          in: path
+          name: number
+          required: true
+          schema:
+            description: In E.164.
+            examples:
+              - "+12025550143"
+            maxLength: 32
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordChanges"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - viewer
+      summary: Show who changed a number's record, when, how and why
+      tags:
+        - numbers
   /v1/numbers/{number}/history:
     get:
       operationId: get-number-history
@@ -9030,6 +9361,260 @@ paths:
         - token:
             - viewer
       summary: The orders that a number is or was in, and every step of them
+      tags:
+        - numbers
+  /v1/numbers/{number}/request:
+    delete:
+      operationId: withdraw-number-change
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - description: In E.164.
+          in: path
+          name: number
+          required: true
+          schema:
+            description: In E.164.
+            examples:
+              - "+12025550143"
+            maxLength: 32
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NumberRequest"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Withdraw or decline a request
+      tags:
+        - numbers
+    post:
+      operationId: request-number-change
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - description: In E.164.
+          in: path
+          name: number
+          required: true
+          schema:
+            description: In E.164.
+            examples:
+              - "+12025550143"
+            maxLength: 32
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RequestingChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NumberRequest"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Request a change that set-number refuses with approval_required
+      tags:
+        - numbers
+  /v1/numbers/{number}/request/approve:
+    post:
+      operationId: approve-number-change
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - description: In E.164.
+          in: path
+          name: number
+          required: true
+          schema:
+            description: In E.164.
+            examples:
+              - "+12025550143"
+            maxLength: 32
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ApprovingRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NumberOutcome"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "412":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Precondition Failed
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - approver
+      summary: Approve and apply a change that another person has requested
       tags:
         - numbers
   /v1/numbers/{number}/test:
@@ -10339,6 +10924,77 @@ paths:
         - token:
             - operator
       summary: Restore lists of numbers, orders, plans and approvals
+      tags:
+        - backup
+  /v1/restore/history:
+    post:
+      operationId: restore-history
+      parameters:
+        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoringHistory"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoredHistory"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Restore the history of number records; only entries older than those in Redis are added
       tags:
         - backup
   /v1/restore/numbers:

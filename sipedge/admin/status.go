@@ -27,6 +27,9 @@ type Status struct {
 	RecordsLost   uint64  `json:"records_lost"`
 	RecordsFailed string  `json:"records_error,omitempty" doc:"Why records are not written now."`
 	Panics        uint64  `json:"panics"`
+
+	OverrideCount int            `json:"override_count,omitempty" doc:"Overrides that have not expired."`
+	Overrides     []NumberRecord `json:"overrides,omitempty" doc:"The 20 of them that end first."`
 }
 
 // Listener is one SIP socket.

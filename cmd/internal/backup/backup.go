@@ -18,11 +18,12 @@ import (
 
 // Options make a Service.
 type Options struct {
-	Runner *runner.Runner
-	Chain  *ledger.Ledger
-	Table  *routing.Table
-	Loaded func() bool // the table has held all that the store held
-	Writer *feed.Store // nil: this edge restores nothing
+	Runner  *runner.Runner
+	Chain   *ledger.Ledger
+	Table   *routing.Table
+	Loaded  func() bool // the table has held all that the store held
+	Writer  *feed.Store // nil: this edge restores nothing
+	History *feed.Store // read only; nil leaves the history of number records out
 }
 
 // Service backs up what the fleet shares, and restores it. It implements admin.Backups.
@@ -118,6 +119,11 @@ func (svc *Service) write(ctx context.Context, to io.Writer, s *snapshot) error 
 	if err != nil {
 		return err
 	}
+	pages, err := svc.history(ctx, w)
+	if err != nil {
+		return err
+	}
+	n.Entries += pages
 	return w.end(n)
 }
 

@@ -3,7 +3,7 @@
 //
 // A backup is one file with the chain of revisions, the lists of numbers that live
 // cutovers have, the documents beside the chain (orders, plans, approvals), every
-// number record and the journal. A Service writes it, and takes it in again: numbers
+// number record, its history and the journal. A Service writes it, and takes it in again: numbers
 // first, then the chain, by which edges begin to take calls, then the documents.
 //
 // # The file
@@ -108,6 +108,8 @@ type Contents struct {
 	Found     Counts
 	Lists     []cutover.List
 	Documents []Document
+
+	HistoryPages int // not included in Found.Entries
 }
 
 // maxLine bounds a line: a document of 1 MiB in base64, or a list of 100,000 numbers.
@@ -125,6 +127,16 @@ var (
 // Read reads a backup to its end and checks that it is what was written. Each number
 // record goes to number, unless that is nil, as a line that lasts until the next one.
 func Read(r io.Reader, number func(line []byte) error) (*Contents, error) {
+	return read(r, number, nil)
+}
+
+// ReadHistory is like Read, but yields the pages of the history of number records.
+func ReadHistory(r io.Reader, yield func(page map[string]string) error) error {
+	_, err := read(r, nil, yield)
+	return err
+}
+
+func read(r io.Reader, number func([]byte) error, history func(map[string]string) error) (*Contents, error) {
 	packed, err := gzip.NewReader(bufio.NewReader(r))
 	if err != nil {
 		return nil, errors.New("it is no backup of cutoverctl")
@@ -149,13 +161,15 @@ func Read(r io.Reader, number func(line []byte) error) (*Contents, error) {
 		if bytes.HasPrefix(lines.Bytes(), ofEnd) {
 			break
 		}
-		if err := c.readLine(lines.Bytes(), number); err != nil {
+		if err := c.readLine(lines.Bytes(), number, history); err != nil {
 			return nil, err
 		}
 	}
 	var end endLine
 	err = json.Unmarshal(lines.Bytes(), &end)
-	if err != nil || end.SHA256 != hex.EncodeToString(sum.Sum(nil)) || end.End == nil || *end.End != c.Found {
+	counted := c.Found
+	counted.Entries += c.HistoryPages
+	if err != nil || end.SHA256 != hex.EncodeToString(sum.Sum(nil)) || end.End == nil || *end.End != counted {
 		return nil, errors.New("it is damaged: its checksum does not match")
 	}
 	if lines.Scan() {
@@ -175,13 +189,15 @@ func cutShort(err error) error {
 	return fmt.Errorf("it is damaged: %w", err)
 }
 
-func (c *Contents) readLine(line []byte, number func([]byte) error) error {
+func (c *Contents) readLine(line []byte, number func([]byte) error, history func(map[string]string) error) error {
 	var err error
 	switch {
 	case bytes.HasPrefix(line, ofNumber):
 		if c.Found.Numbers++; number != nil {
 			return number(line)
 		}
+	case bytes.HasPrefix(line, ofHistory):
+		return c.readHistory(line, history)
 	case bytes.HasPrefix(line, ofEntry):
 		c.Found.Entries++
 	case bytes.HasPrefix(line, ofList):

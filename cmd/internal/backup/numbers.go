@@ -45,6 +45,15 @@ func (svc *Service) RestoreNumbers(ctx context.Context, text string) (out admin.
 			missing = append(missing, lost)
 		}
 	}
+	if len(missing) == 0 {
+		return out, nil
+	}
+	ctx = feed.WithAuthor(ctx, feed.Author{Who: admin.Actor(ctx), Via: "restore"})
+	err = svc.o.Writer.Batch(ctx, "", func(ctx context.Context) error { return svc.writeMissing(ctx, missing, &out) })
+	return out, problem(err)
+}
+
+func (svc *Service) writeMissing(ctx context.Context, missing []feed.Lost, out *admin.RestoredNumbers) error {
 	var mu sync.Mutex
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(writers)
@@ -62,10 +71,10 @@ func (svc *Service) RestoreNumbers(ctx context.Context, text string) (out admin.
 			if out.Kept += newer; newer == 0 {
 				return nil
 			}
-			return svc.compare(ctx, some, &out)
+			return svc.compare(ctx, some, out)
 		})
 	}
-	return out, problem(g.Wait())
+	return g.Wait()
 }
 
 // compare asks the store who holds numbers of which it had newer records.

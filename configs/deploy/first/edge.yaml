@@ -30,6 +30,7 @@ routes:                                 # where each side's calls go
 defaults: { legacy: legacy-main, speakops: speakops-main }
 
 cutover:
+  override_max: 24h                     # a longer override needs a second person
   preflight: hold                       # do not flip while the new side is down and the old side works
   accepted_warnings: [ no_replica ]     # this Redis has no replica; remove this line when you attach one
   test_trunk: self-test                 # a rehearsal calls its first number on each side, and both must answer

@@ -48,7 +48,7 @@ func (c *Client) SetNumber(ctx context.Context, number string, change admin.Numb
 
 // DeleteNumber deletes a record; with a revision only that one.
 func (c *Client) DeleteNumber(ctx context.Context, number string, revision uint64) (o admin.NumberOutcome, err error) {
-	return o, c.Do(ifMatch(ctx, revision), http.MethodDelete, "/v1/numbers/"+url.PathEscape(number), nil, nil, &o)
+	return c.DeleteNumberWithReason(ctx, number, revision, "")
 }
 
 // LostNumbers is at most limit of the records that Redis has lost and the edge still has.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -29,6 +30,7 @@ type numberPage struct {
 	At       string // the instant that was asked about, else now, by the clock of Zone
 	Zone     string
 	Past     []pastRow
+	Changes  []pastRow // of the record, newest first
 	Calls    []callRow
 	Orders   []orderRow
 	Override string // the one in force
@@ -71,6 +73,14 @@ func (c *Console) number(v *visit) error {
 		if r, ok := pastRowOf(&history.Entries[i], now, zone); ok {
 			p.Past = append(p.Past, r)
 		}
+	}
+	changes, _ := v.api.NumberChanges(v.ctx(), number) // the page works without Redis
+	for _, change := range slices.Backward(changes) {
+		row := pastRow{At: brief.Dayed(change.At.Truncate(time.Second), now, zone), Who: change.Who, Text: change.Text}
+		if change.Via != "" {
+			row.Text = "(" + change.Via + ") " + row.Text
+		}
+		p.Changes = append(p.Changes, row)
 	}
 	if l := c.lists.get(v.ctx(), url.Values{"number": {number}}.Encode()); l != nil {
 		for i := range l.Calls[:min(20, len(l.Calls))] {

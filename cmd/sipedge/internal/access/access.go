@@ -8,20 +8,28 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/routing"
 )
 
 // Settings are the parts of one edge's configuration that control who may change what.
 type Settings struct {
 	People       []order.Account `json:"people"`
 	SecondPerson bool            `json:"require_second_person"`
+	OverrideMax  time.Duration   `json:"override_max"`
+	// Routes lets commands without a configuration file check route names.
+	Routes map[routing.RouteID]routing.RoutingAuthority `json:"routes"`
 }
 
 // FromConfig extracts the Settings. An entry of admin.tokens that admits no login is left out.
 func FromConfig(cfg *configs.Edge) *Settings {
-	s := &Settings{SecondPerson: cfg.Cutover.RequireSecondPerson}
+	s := &Settings{SecondPerson: cfg.Cutover.RequireSecondPerson, OverrideMax: cfg.Cutover.OverrideMax, Routes: map[routing.RouteID]routing.RoutingAuthority{}}
+	for i := range cfg.Routes {
+		s.Routes[routing.RouteID(cfg.Routes[i].ID)], _ = routing.ParseRoutingAuthority(cfg.Routes[i].Authority) // checked when it was loaded
+	}
 	for _, t := range cfg.Admin.Tokens {
 		if t.Usable() || t.OIDC != "" {
 			sum := sha256.Sum256([]byte(strings.ToLower(strings.TrimPrefix(t.Hash, "sha256:")) + " " + t.OIDC))
@@ -62,6 +70,9 @@ func (s *Settings) changesSince(old *Settings) (changes []string) {
 	}
 	if old.SecondPerson != s.SecondPerson {
 		add("require_second_person: %t -> %t", old.SecondPerson, s.SecondPerson)
+	}
+	if old.OverrideMax != s.OverrideMax {
+		add("override_max: %s -> %s", old.OverrideMax, s.OverrideMax)
 	}
 	return changes
 }

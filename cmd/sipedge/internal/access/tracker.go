@@ -19,8 +19,9 @@ const maxJournalText = 8 << 10
 
 // Tracker holds the current Settings of an edge. It is safe for concurrent use.
 type Tracker struct {
-	edge string
-	docs *ledger.Documents
+	edge  string
+	chain *ledger.Ledger
+	docs  *ledger.Documents
 
 	mu      sync.Mutex
 	current *Settings
@@ -37,7 +38,7 @@ type update struct {
 // NewTracker returns a Tracker for the settings with which an edge starts.
 func NewTracker(chain *ledger.Ledger, edge string, initial *Settings) (*Tracker, error) {
 	docs, err := chain.Documents(documentKind)
-	return &Tracker{edge: edge, docs: docs, current: initial, pending: []update{{initial, "restart"}}}, err
+	return &Tracker{edge: edge, chain: chain, docs: docs, current: initial, pending: []update{{initial, "restart"}}}, err
 }
 
 // Current returns the settings in force. The caller must not modify them.
@@ -49,6 +50,11 @@ func (t *Tracker) Current() *Settings {
 
 // Account implements order.Directory.
 func (t *Tracker) Account(name string) (order.Account, bool) { return t.Current().Account(name) }
+
+// Policy returns the two-person rule in force.
+func (t *Tracker) Policy() order.Policy {
+	return order.Policy{SecondPerson: t.Current().SecondPerson, Directory: t}
+}
 
 // Set puts reloaded settings into force. The next successful Publish journals the change, so a
 // reload works while Redis is down.

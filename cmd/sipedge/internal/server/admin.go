@@ -31,7 +31,7 @@ func openAdmin(ctx context.Context, cfg *configs.Edge, m *member, files *recordF
 	p := admin.Parts{
 		Health: health{edge, files, m.clock, m.tracker.UnplannedPorts}, Log: log, Panicked: edge.Metrics().Panicked, Routes: admin.Profiles(),
 		Resources: append(resources,
-			admin.StatusOf(m), admin.GatewaysOf(edge), admin.TrunksOf(edge), admin.LimitsOf(edge), admin.OffendersOf(edge),
+			admin.StatusOf(statusWithOverrides{m}), admin.GatewaysOf(edge), admin.TrunksOf(edge), admin.LimitsOf(edge), admin.OffendersOf(edge),
 			admin.ExplainBy(edge), admin.BuildInfo()),
 	}
 	if t.ladders != nil {

@@ -23,13 +23,14 @@ func WithBulkTimeouts(o *redis.UniversalOptions) *redis.UniversalOptions {
 
 // openNumberWriter returns the store for writing number records, or nil if redis.writer is
 // not configured. The returned function closes its connections.
-func openNumberWriter(cfg *configs.Edge, routes feed.Routes) (*feed.Store, func(), error) {
+func openNumberWriter(cfg *configs.Edge, routes feed.Routes, guard feed.Guard) (*feed.Store, func(), error) {
 	options, configured, err := cfg.Redis.WriterOptions()
 	if err != nil || !configured {
 		return nil, func() {}, err
 	}
 	rdb := redis.NewUniversalClient(WithBulkTimeouts(options))
-	s, err := feed.NewStore(rdb, cfg.Redis.Prefix, feed.StoreOptions{OverrideLead: cfg.Cutover.Lead, Routes: routes})
+	s, err := feed.NewStore(rdb, cfg.Redis.Prefix, feed.StoreOptions{OverrideLead: cfg.Cutover.Lead, Routes: routes, Guard: guard,
+		Author: feed.Author{Who: "office", Via: "order"}})
 	if err != nil {
 		_ = rdb.Close()
 		return nil, nil, err
@@ -38,11 +39,13 @@ func openNumberWriter(cfg *configs.Edge, routes feed.Routes) (*feed.Store, func(
 }
 
 // numberResources returns the API resources for number records, read-only if writer is nil.
-func numberResources(table *routing.Table, numbers *feed.Feed, writer *feed.Store) []admin.Resource {
+func numberResources(table *routing.Table, numbers *feed.Feed, writer *feed.Store, audit *numberAudit) []admin.Resource {
 	if writer == nil { // an interface that holds a nil pointer is not nil
-		return []admin.Resource{admin.NumbersIn(table, nil), admin.LostIn(numbers, nil)}
+		return []admin.Resource{admin.NumbersIn(table, nil), admin.LostIn(numbers, nil),
+			admin.NumberChangesIn(audit.reader, nil), admin.NumberRequestsIn(audit.requests, nil)}
 	}
-	return []admin.Resource{admin.NumbersIn(table, writer), admin.LostIn(numbers, writer)}
+	return []admin.Resource{admin.NumbersIn(table, writer), admin.LostIn(numbers, writer.Unguarded()),
+		admin.NumberChangesIn(audit.reader, writer), admin.NumberRequestsIn(audit.requests, writer)}
 }
 
 // currentRoutes looks up routes in the configuration of the latest reload.

@@ -138,7 +138,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	reloader.current.Store(cfg)
 	caller := newTestCaller(reloader.current.Load, member.clock)
 	bus := admin.NewBus()
-	writer, closeWriter, err := openNumberWriter(cfg, currentRoutes{edge})
+	writer, closeWriter, err := openNumberWriter(cfg, currentRoutes{edge}, member.access)
 	if err != nil {
 		return ConfigError{err}
 	}
@@ -146,7 +146,11 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	if err := member.openOffice(cfg, table, writer, bus, caller, log); err != nil {
 		return ConfigError{err}
 	}
-	backups, err := backup.New(backup.Options{Runner: member.runner, Chain: member.ledger, Table: table, Loaded: numbers.Loaded, Writer: writer})
+	audit, err := openNumberAudit(rdb, cfg.Redis.Prefix, table, member)
+	if err != nil {
+		return ConfigError{err}
+	}
+	backups, err := backup.New(backup.Options{Runner: member.runner, Chain: member.ledger, Table: table, Loaded: numbers.Loaded, Writer: writer, History: audit.reader})
 	if err != nil {
 		return ConfigError{err}
 	}
@@ -154,7 +158,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	resources := append(member.office.Resources(),
 		admin.BackupBy(backups), admin.LevelOf(level), admin.EventsOf(bus), admin.CutoverCallsOf(tracker.Calls), admin.NetworksOf(tracker.Networks),
 		admin.LinksBy(links), admin.TestCallsBy(caller), admin.ReloadBy(reloader))
-	api, err := openAdmin(ctx, cfg, member, files, telemetry, log, append(resources, numberResources(table, numbers, writer)...))
+	api, err := openAdmin(ctx, cfg, member, files, telemetry, log, append(resources, numberResources(table, numbers, writer, audit)...))
 	if err != nil {
 		return err
 	}
@@ -189,6 +193,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error { return files.logFailures(background, log) })
 	g.Go(func() error { return SaveUnknownSources(background, cfg, edge, log) })
 	telemetry.start(background, g)
+	audit.start(background, g, log)
 	g.Go(func() error {
 		defer stopBackground()
 		if restored && feed.Reach(ctx, rdb, redisWait/4) != nil {
