@@ -12,6 +12,7 @@ import (
 // Preview is what an action would do to one cutover.
 type Preview struct {
 	State    *change.State
+	Review   change.Review
 	Proposal order.Proposal
 	Blockers []string
 	Warnings []order.Finding // that a Request must accept
@@ -98,12 +99,12 @@ func (s *Service) Preview(ctx context.Context, by order.Person, id string, actio
 			p.Blockers = append(p.Blockers, err.Error())
 		}
 	}
-	p.Proposal = order.ToArm(st.Order(), st.Plan())
+	p.Review, p.Proposal = review, order.ToArm(st.Order(), st.Plan())
 	switch action {
 	case Rehearse:
 	case Request:
 		p.Arms = !s.Changes.Rules().SecondPerson
-		return p, s.lint(ctx, &p, review)
+		return p, s.lint(ctx, &p)
 	case Approve:
 		_, err := s.Changes.DraftApproval(ctx, st, by, order.ArmAction)
 		block(err)
@@ -129,9 +130,9 @@ func (s *Service) Preview(ctx context.Context, by order.Person, id string, actio
 }
 
 // lint adds what keeps a cutover from being armed, apart from its approval.
-func (s *Service) lint(ctx context.Context, p *Preview, review change.Review) error {
+func (s *Service) lint(ctx context.Context, p *Preview) error {
 	st := p.State
-	if refusal := s.Changes.Refusal(st, review, order.ArmAction); refusal != "" {
+	if refusal := s.Changes.Refusal(st, p.Review, order.ArmAction); refusal != "" {
 		p.Blockers = []string{refusal}
 		return nil
 	}

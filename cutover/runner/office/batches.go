@@ -49,6 +49,9 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 		item.Action, item.Digest, item.Hinders = q.Action, p.Digest(), p.Blockers
 		if p.Proposal.Action == order.ArmAction {
 			item.Details = change.Caveats(p.Proposal.Plan)
+			if why := untested(&p.Review.Rehearsal.Value.Rehearsal); why != "" && p.State.Rehearsed(p.Review) {
+				item.Details = append(item.Details, "its rehearsal placed no test call: "+why)
+			}
 		}
 		view.Items = append(view.Items, item)
 	}
