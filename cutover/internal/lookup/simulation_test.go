@@ -201,7 +201,7 @@ func TestSimulatedPorts(t *testing.T) {
 			w.change(later, 'T')
 		}
 		alerts := w.recheck(&h)
-		if len(alerts) == 0 && stolenAt == later {
+		if len(alerts) == 0 && stolenAt.Equal(later) {
 			t.Errorf("port %d: the port-out at %s was not detected", i, stolenAt)
 		}
 		for j, at := range alerts {
