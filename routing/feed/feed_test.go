@@ -249,7 +249,9 @@ func TestBurstLongerThanOneRead(t *testing.T) {
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
 	n := legacy(nth(1))
-	put(t, s, n) // loads the script
+	if err := s.loadScript(t.Context(), putScript); err != nil {
+		t.Fatal(err)
+	}
 	keys, _ := s.call(&change{verb: "put", number: n.PublicNumber})
 	_, err := rdb.Pipelined(context.Background(), func(pipe redis.Pipeliner) error {
 		for i := range 3 * atOnce {
