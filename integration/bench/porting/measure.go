@@ -112,8 +112,9 @@ type costs struct {
 }
 
 const (
-	followUp    = 1500 * time.Millisecond // background work after an operation counts for it
-	startWindow = 3 * time.Second
+	followUp       = 1500 * time.Millisecond // background work after an operation counts for it
+	startWindow    = 3 * time.Second
+	listsPerSample = 10 // one is too cheap to tell from the idle cost
 )
 
 // costs measures a scenario, planning and arming the given blocks.
@@ -152,21 +153,35 @@ func (f *fleet) costs(ctx context.Context, blocks []block, idleFor time.Duration
 	}
 	c.armWait = medianMillis(waits)
 
-	const listsPerSample = 10 // one is too cheap to tell from the idle cost
-	if c.list, err = each(func(block) (err error) {
-		for range listsPerSample {
-			err = errors.Join(err, f.listRecent(ctx, 0))
+	for range 2 { // the first round also reads the journal back to the oldest listed flip, once
+		c.list, err = each(func(block) (err error) {
+			for range listsPerSample {
+				err = errors.Join(err, f.listRecent(ctx, 0), sleep(ctx, 50*time.Millisecond)) // the API limits the rate
+			}
+			return err
+		})
+		if err != nil {
+			return c, err
 		}
-		return err
-	}); err != nil {
-		return c, err
 	}
 	c.list = c.list.per(listsPerSample)
-
-	f.edges[2].Stop()
-	if err := errors.Join(f.startEdges(ctx), sleep(ctx, startWindow)); err != nil {
-		return c, err
-	}
-	c.start[cpuMillis], err = cpuTime(f.edges[2])
+	c.start[cpuMillis], err = f.restart(ctx)
 	return c, err
+}
+
+// restart restarts each edge and returns the median of their CPU times in milliseconds.
+func (f *fleet) restart(ctx context.Context) (float64, error) {
+	var times []time.Duration
+	for i := range f.edges {
+		f.edges[i].Stop()
+		if err := errors.Join(f.startEdges(ctx), sleep(ctx, startWindow)); err != nil {
+			return 0, err
+		}
+		ms, err := cpuTime(f.edges[i])
+		if err != nil {
+			return 0, err
+		}
+		times = append(times, time.Duration(ms*1e6))
+	}
+	return medianMillis(times), nil
 }
