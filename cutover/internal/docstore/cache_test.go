@@ -107,6 +107,7 @@ func TestAnUnreadableDocumentIsReportedOnceAndSkipped(t *testing.T) {
 	f.writeUnindexed("bad", time.Now(), `{"count":"many"}`)
 	edges := []*edge{f.newEdge("a"), f.newEdge("b")}
 	edges[0].put("good", task{})
+	must(t, edges[0].reindex(ctx)) // otherwise every read would reindex, and so find the repair
 	for _, e := range edges {
 		if open, all := e.ids(e.tasks.Open(ctx)), e.ids(e.tasks.All(ctx)); open != "good" || all != "good" {
 			t.Errorf("open %q, all %q", open, all)
