@@ -147,7 +147,9 @@ func (f *fleet) listRecent(ctx context.Context, edge int) error {
 // expect checks that the edges report n cutovers in a phase, and so have accepted what was seeded.
 func (f *fleet) expect(ctx context.Context, phase string, n int) error {
 	began := time.Now()
-	all, err := f.api[0].Cutovers(ctx)
+	var all []admin.Cutover
+	// On a busy machine, a long history can outlast one request. The next one continues.
+	err := retry(ctx, "list the cutovers", func() (err error) { all, err = f.api[0].Cutovers(ctx); return err })
 	log.Printf("the first full list of %d cutovers took %.1f s", len(all), time.Since(began).Seconds())
 	all = slices.DeleteFunc(all, func(c admin.Cutover) bool { return c.Phase != phase })
 	if err == nil && len(all) != n {
