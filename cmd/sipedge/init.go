@@ -105,6 +105,7 @@ func (c *initCmd) next(s streams) error {
   export CUTOVERCTL_CONFIG=%[2]s/cutoverctl.yaml; cutoverctl store init --reason "the first start"
 
 Then write your numbers into numbers.csv: sipedge numbers import --config %[2]s/edge.yaml %[2]s/numbers.csv
+Or start ports from a spreadsheet: cutoverctl port --from FILE --create-records
 A second edge: sipedge init EDGE-2 --like %[2]s
 `, c.Dir, dir)
 	return err
