@@ -21,7 +21,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -60,7 +59,7 @@ type H struct {
 	Names     gateway.Locator // how gateways' names are found; nobody has any
 	Finder    sipedge.Finder  // who is asked for numbers while the table is filled; nil: it is full
 
-	Timeline atomic.Pointer[routing.Timeline] // of every number; nil: no cutover is live
+	Timeline *routing.Timeline // of every number; nil: no cutover is live
 
 	Results *Lines // what became of calls: side, because, outcome
 
@@ -179,8 +178,7 @@ func (h *H) StartAt(addr string) {
 		Finder: h.Finder, Locator: h.Names, Keeper: h.Kept, Adopted: h.Kept.Live(time.Now()), Encoder: &records.Encoder{Edge: "edge-1"}, Ladders: h.Ladders, Tracer: h.Traced, Sample: h.Traced.Sample, CDRs: h.CDRs, Decisions: h.Decisions,
 		OnCall: h.decided, Shards: 1,
 		Schedules: func(routing.PublicNumber) (routing.Schedule, bool) {
-			line := h.Timeline.Load()
-			return routing.Schedule{Committed: line}, line != nil
+			return routing.Schedule{Committed: h.Timeline}, h.Timeline != nil
 		},
 		OnResult: func(c sipedge.CallResult) {
 			h.Results.Append(fmt.Appendf(nil, "%s %s %s", c.Authority, c.Because, c.Outcome))

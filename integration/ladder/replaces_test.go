@@ -110,7 +110,7 @@ func TestReplacesOfAnUnknownCallCrossesAFlip(t *testing.T) {
 			Run(t, func(h *H) {
 				if c.flipped {
 					line, _ := routing.NewTimeline(7, routing.Legacy, routing.Turn{At: time.Now().Add(-time.Minute), Authority: routing.SpeakOps})
-					h.Timeline.Store(&line)
+					h.Timeline = &line
 				}
 				caller, s1, s2, l1 := h.Caller(), h.S1(), h.S2(), h.L1()
 				call := caller.Invite(speakops, "Replaces: at-another-edge;to-tag=a;from-tag=b")

@@ -160,7 +160,8 @@ func TestHoldAndResume(t *testing.T) {
 
 	before := h.revision()
 	h.runsAll(anna, "hold", "ok held", "ok held", "ok held", "the carrier has activated")
-	h.must(h.sweep())
+	_, err = h.changes.Reconcile(t.Context(), "c-0") // which must not record the missing flip as a cancellation
+	h.must(err)
 	if c := h.view("c-0"); c.Phase != "armed" || c.Held == nil || len(c.Steps) != 0 || h.revision() != before+1 {
 		t.Fatalf("after %d revisions: %+v", h.revision()-before, c)
 	}
