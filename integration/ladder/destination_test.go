@@ -137,7 +137,7 @@ func TestGatewayTemplates(t *testing.T) {
           headers_add: { X-Customer: "{customer}", X-Call: '{"to":"{number}"}' } }`)...)
 }
 
-// Each side sees one From and one To for the whole dialog, whoever sends and whichever edge
+// Each side sees one From and one To for the whole dialog, whichever party sends and whichever edge
 // carries the request.
 func TestRewrittenAddressesStayOnTheirSide(t *testing.T) {
 	const callerFrom, callerTo = "<sip:+14155550123@192.0.2.100>;tag=from1", "<sip:+12025550100@192.0.2.1:5060>;tag=l1"

@@ -35,10 +35,10 @@ type Brief struct {
 	Calls    []SideRow
 	Todo     []Todo
 	Sentence []Bit
-	Accepted [][]Bit  // warnings that somebody took upon themselves, and what was found since; while it is armed
+	Accepted [][]Bit  // accepted warnings and later findings, while the cutover is armed
 	Caveats  []string // see Caveats
 	Late     string   // which networks still send calls by way of the old provider
-	Watched  []Bit    // how the new side does since the flip; nil where nobody watches it
+	Watched  []Bit    // health of the new side since the flip; nil if it is not watched
 }
 
 // Of makes the brief of a cutover.
