@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"net/url"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
@@ -28,12 +27,12 @@ func (d *desk) asker() (asker, error) {
 		return nil, err
 	}
 	return func(ctx context.Context, r *testcall.Report) {
-		list, err := edge.Calls(ctx, url.Values{"number": {r.To}, "since": {r.Begun.Add(-askSlack).UTC().Format(time.RFC3339Nano)}, "limit": {"20"}})
+		one, err := recordedCall(ctx, edge.Calls, r)
 		if err != nil {
 			r.Problems = append(r.Problems, "the admin API does not say what was decided: "+err.Error())
 			return
 		}
-		if one := nearest(list.Calls, r.From, r.Begun); one != nil {
+		if one != nil {
 			r.Decision = &testcall.Decision{RoutingAuthority: one.RoutingAuthority, Because: one.Because, Route: one.Route, Gateway: one.Gateway, Call: one.Call, Said: "admin"}
 		}
 	}, nil
