@@ -68,7 +68,7 @@ func Compile(p Pair, floors *Floors, lists Lists) (*Book, error) {
 func (b *Book) enter(c *Cutover, group [2]ID, groups map[[2]ID]uint16, lists Lists) error {
 	l, here := lists(c.List)
 	if !here || l.Len() != c.Count {
-		return fmt.Errorf("cutover %s: list %.12s of %d numbers is not here", c.ID, c.List, c.Count)
+		return fmt.Errorf("cutover %s: number list %.12s (%d numbers) is missing on this edge", c.ID, c.List, c.Count)
 	}
 	place := func(name [2]ID) uint16 {
 		at, known := groups[name]
@@ -88,7 +88,7 @@ func (b *Book) enter(c *Cutover, group [2]ID, groups map[[2]ID]uint16, lists Lis
 		}
 		at := place(mine)
 		if at > maxValue {
-			return fmt.Errorf("cutover %s: more than %d groups of numbers change at once; plan some of them apart", c.ID, maxValue)
+			return fmt.Errorf("cutover %s: more than %d groups of numbers change at once; schedule some cutovers at a different time", c.ID, maxValue)
 		}
 		b.live.put(n, at)
 	}
@@ -165,7 +165,7 @@ func CompileFloors(floors []Floor, lists Lists) (*Floors, error) {
 	for _, f := range floors {
 		l, here := lists(f.List)
 		if !here {
-			return nil, fmt.Errorf("settled cutover %s: list %.12s is not here", f.Cutover, f.List)
+			return nil, fmt.Errorf("settled cutover %s: number list %.12s is missing on this edge", f.Cutover, f.List)
 		}
 		count += l.Len()
 	}

@@ -26,9 +26,9 @@ func Check(base, next *Revision, records Records, floors *Floors, lists Lists) e
 			}
 			switch {
 			case !known:
-				return fmt.Sprintf("%s is not in this edge's table; import it, or wait for it", n)
+				return fmt.Sprintf("%s has no number record on this edge; import it, or wait for the edge to load it", n)
 			case holder != c.First:
-				return fmt.Sprintf("%s is held by %s, not by %s; plan the cutover from what holds", n, holder, c.First)
+				return fmt.Sprintf("%s is routed to %s, but the cutover starts from %s; correct the plan or the number record", n, holder, c.First)
 			}
 			return ""
 		})
@@ -41,7 +41,7 @@ func Check(base, next *Revision, records Records, floors *Floors, lists Lists) e
 		err := each(&c, lists, func(n routing.PublicNumber) string {
 			// A number that was deleted meanwhile is unknown before and after.
 			if number, known := records.Get(n); known && number.RoutingAuthority != final {
-				return fmt.Sprintf("%s is recorded as %s, but the cutover ended with %s; settle its record first", n, number.RoutingAuthority, final)
+				return fmt.Sprintf("the record of %s has routing_authority %s, but the cutover ended on %s; update the record first", n, number.RoutingAuthority, final)
 			}
 			return ""
 		})
@@ -57,7 +57,7 @@ func Check(base, next *Revision, records Records, floors *Floors, lists Lists) e
 func each(c *Cutover, lists Lists, against func(routing.PublicNumber) string) error {
 	l, here := lists(c.List)
 	if !here || l.Len() != c.Count {
-		return fmt.Errorf("cutover %s: list %.12s of %d numbers is not here", c.ID, c.List, c.Count)
+		return fmt.Errorf("cutover %s: number list %.12s (%d numbers) is missing on this edge", c.ID, c.List, c.Count)
 	}
 	first, count := "", 0
 	for n := range l.All {

@@ -63,7 +63,7 @@ func (m *micros) UnmarshalText(b []byte) error {
 	}
 	us, err := strconv.ParseInt(string(b), 10, 64)
 	if err != nil {
-		return fmt.Errorf("instant %.40q: want decimal microseconds since 1970", b)
+		return fmt.Errorf("invalid timestamp %.40q: expected decimal microseconds since 1970", b)
 	}
 	*m = micros(time.UnixMicro(us).UTC())
 	return nil
@@ -116,7 +116,7 @@ func DecodeRevision(text []byte) (*Revision, error) {
 		return nil, err
 	}
 	if !bytes.Equal(again, text) {
-		return nil, fmt.Errorf("revision %s: not the canonical form, or written by a newer program; want the bytes as Encode makes them", r.ID)
+		return nil, fmt.Errorf("revision %s is not in canonical form; a newer release may have written it", r.ID)
 	}
 	return r, nil
 }
@@ -148,7 +148,7 @@ func (g *Generation) UnmarshalText(b []byte) error {
 	n, err := strconv.ParseUint(number, 10, 53)
 	read := Generation{n, nonce}
 	if err != nil || !ok || nonce == "" || read.String() != string(b) {
-		return fmt.Errorf("generation %.60q: want its number, ~ and its nonce", b)
+		return fmt.Errorf("invalid generation %.60q: expected NUMBER~NONCE", b)
 	}
 	*g = read
 	return nil

@@ -72,7 +72,7 @@ func DecodeEntry(text []byte) (Entry, error) {
 		return Entry{}, fmt.Errorf("journal entry: %w", err)
 	}
 	if d.More() {
-		return Entry{}, errors.New("journal entry: more than one in a line")
+		return Entry{}, errors.New("journal entry: more than one entry on a line")
 	}
 	return e, e.check()
 }
@@ -100,7 +100,7 @@ func (e *Entry) check() error {
 		}
 	case KindLeft, KindOff:
 	default:
-		return fmt.Errorf("journal entry: kind %.20q is none of this program's; it was written by a newer one", e.Kind)
+		return fmt.Errorf("journal entry: unknown kind %.20q; a newer release wrote it, so upgrade this edge", e.Kind)
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (e *Entry) check() error {
 // the edge comes back under a new identity.
 func Replay(entries []Entry) (Edge, error) {
 	if len(entries) == 0 || entries[0].Kind != KindBegun {
-		return Edge{}, errors.New("journal: the first entry does not say whose it is")
+		return Edge{}, errors.New("journal: the first entry does not identify the edge")
 	}
 	e := Edge{Self: entries[0].Self}
 	for i, entry := range entries[1:] {
@@ -160,7 +160,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 	switch entry.Kind {
 	case KindPromised:
 		if !entry.Generation.Above(e.Generation) {
-			return e, fmt.Errorf("promises generation %s after %s", entry.Generation, e.Generation)
+			return e, fmt.Errorf("generation %s is out of order after %s", entry.Generation, e.Generation)
 		}
 		e.Generation = entry.Generation
 	case KindStanding:
@@ -171,7 +171,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 		e.Aborted = with(e.Aborted, entry.ID, entry.Number)
 	case KindPrepared:
 		if prepared != nil {
-			return e, fmt.Errorf("prepares %s while the outcome of %s is unknown", entry.Revision.ID, prepared.ID)
+			return e, fmt.Errorf("revision %s is prepared while the outcome of %s is still unknown", entry.Revision.ID, prepared.ID)
 		}
 		if entry.Base != nil {
 			e.Pair.Committed = entry.Base
@@ -179,7 +179,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 		e.Pair.Prepared = entry.Revision
 	case KindCommitted, KindAborted:
 		if prepared.id() != entry.ID {
-			return e, fmt.Errorf("the outcome of %s, but %q is what is prepared", entry.ID, prepared.id())
+			return e, fmt.Errorf("found the outcome of revision %s, but the prepared revision is %q", entry.ID, prepared.id())
 		}
 		if entry.Kind == KindCommitted {
 			return e.committed(), nil
@@ -196,7 +196,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 	case KindOff:
 		e.Off = true
 	default:
-		return e, fmt.Errorf("kind %q in the middle", entry.Kind)
+		return e, fmt.Errorf("unexpected entry of kind %q", entry.Kind)
 	}
 	return e, nil
 }

@@ -27,16 +27,16 @@ type List struct {
 // than MaxList, one that is no public number and one that is named twice.
 func NewList(numbers []routing.PublicNumber) (List, error) {
 	if len(numbers) == 0 || len(numbers) > MaxList {
-		return List{}, fmt.Errorf("list of %d numbers: want 1 to %d; split the order", len(numbers), MaxList)
+		return List{}, fmt.Errorf("the list has %d numbers, but must have 1 to %d; split a larger order", len(numbers), MaxList)
 	}
 	sorted := slices.Clone(numbers)
 	slices.Sort(sorted)
 	for i, n := range sorted {
 		if !n.Valid() {
-			return List{}, fmt.Errorf("list: %d is no public number", uint64(n))
+			return List{}, fmt.Errorf("list: %d is not a valid public number", uint64(n))
 		}
 		if i > 0 && n == sorted[i-1] {
-			return List{}, fmt.Errorf("list: %s is named twice; name it once", n)
+			return List{}, fmt.Errorf("list: %s appears twice; remove the duplicate", n)
 		}
 	}
 	l := List{numbers: sorted}
@@ -50,26 +50,26 @@ func NewList(numbers []routing.PublicNumber) (List, error) {
 func DecodeList(id ListID, text []byte) (List, error) {
 	sum := sha256.Sum256(text)
 	if got := hex.EncodeToString(sum[:]); got != string(id) {
-		return List{}, fmt.Errorf("list %.12s: the bytes are those of %.12s; fetch it again", id, got)
+		return List{}, fmt.Errorf("list %.12s is corrupt: its content hashes to %.12s", id, got)
 	}
 	var numbers []routing.PublicNumber
 	last := routing.PublicNumber(0)
 	for len(text) > 0 {
 		end := slices.Index(text, '\n')
 		if end < 0 {
-			return List{}, errors.New("list: the last line has no end")
+			return List{}, errors.New("list: the last line is truncated")
 		}
 		n, err := e164.Parse(text[:end])
 		if err != nil {
 			return List{}, fmt.Errorf("list: line %d: %w", len(numbers)+1, err)
 		}
 		if n <= last || len(numbers) == MaxList {
-			return List{}, fmt.Errorf("list: line %d: %s is out of order or one too many", len(numbers)+1, n)
+			return List{}, fmt.Errorf("list: line %d: %s is out of order or exceeds the size limit", len(numbers)+1, n)
 		}
 		numbers, last, text = append(numbers, n), n, text[end+1:]
 	}
 	if len(numbers) == 0 {
-		return List{}, errors.New("list: empty")
+		return List{}, errors.New("list: no numbers")
 	}
 	return List{id, numbers}, nil
 }

@@ -43,10 +43,10 @@ func TestListsAreNamedByTheirContent(t *testing.T) {
 
 func TestWhatIsNoList(t *testing.T) {
 	for says, numbers := range map[string][]routing.PublicNumber{
-		"want 1 to":     nil,
-		"twice":         {12025550143, 12025550144, 12025550143},
-		"public number": {12025550143, 5},
-		"split":         make([]routing.PublicNumber, MaxList+1),
+		"must have 1 to": nil,
+		"twice":          {12025550143, 12025550144, 12025550143},
+		"public number":  {12025550143, 5},
+		"split":          make([]routing.PublicNumber, MaxList+1),
 	} {
 		if _, err := NewList(numbers); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("%v, want it to say %q", err, says)
@@ -114,12 +114,12 @@ func TestRule08TheTableMustAgree(t *testing.T) {
 		says       string
 	}{
 		"begins, and all agree":           {none, live, all(routing.Legacy), nil, ""},
-		"begins, recorded otherwise":      {none, live, all(routing.SpeakOps), nil, "10 of 10 numbers: +12025550000 is held by speakops"},
-		"begins, one is not here":         {none, live, missing, nil, "+12025550003 is not in this edge's table"},
-		"begins, settled otherwise":       {none, live, all(routing.Legacy), floors, "is held by speakops"},
+		"begins, recorded otherwise":      {none, live, all(routing.SpeakOps), nil, "10 of 10 numbers: +12025550000 is routed to speakops"},
+		"begins, one is not here":         {none, live, missing, nil, "+12025550003 has no number record on this edge"},
+		"begins, settled otherwise":       {none, live, all(routing.Legacy), floors, "is routed to speakops"},
 		"goes on, whatever the table has": {live, live, all(routing.AuthorityNone), nil, ""},
 		"dropped, and all is recorded":    {live, none, all(routing.SpeakOps), nil, ""},
-		"dropped, not recorded yet":       {live, none, all(routing.Legacy), nil, "settle its record first"},
+		"dropped, not recorded yet":       {live, none, all(routing.Legacy), nil, "update the record first"},
 		"dropped, a number is deleted":    {live, none, records{}, nil, ""},
 	} {
 		err := Check(c.base, c.next, c.records, c.floors, of)

@@ -113,7 +113,7 @@ func TestRule01IDsAreNeverUsedTwice(t *testing.T) {
 		}
 		y := w.next(steps(noon.Add(4 * time.Second)))
 		if err := w.proposed(w.live(), y, w.now); counted && err != nil {
-			refused(t, err, "draw a new id")
+			refused(t, err, "use a new ID")
 			continue
 		} else if err != nil {
 			t.Fatal(err)

@@ -14,7 +14,7 @@ func (m MemberID) Name() string {
 
 // OffCommand is what people type when the edge is stopped for good.
 func (m MemberID) OffCommand() string {
-	return fmt.Sprintf(`cutoverctl edges declare-off %s --reason "it is stopped for good"`, m)
+	return fmt.Sprintf(`cutoverctl edges declare-off %s --reason "permanently stopped"`, m)
 }
 
 // identity is a MemberID with the nonce of a journal. A generation has a number for

@@ -85,14 +85,14 @@ func (b Blocked) Error() string {
 	for _, o := range b {
 		switch o.Why {
 		case WhyReport:
-			all = append(all, fmt.Sprintf("%s has not reported (member of revision %s): start it, or, if it is stopped for good: %s", o.Member, o.Revision, o.Member.OffCommand()))
+			all = append(all, fmt.Sprintf("%s (a member of revision %s) has not reported. Start it, or if it is permanently stopped: %s", o.Member, o.Revision, o.Member.OffCommand()))
 		case WhyJournal:
-			all = append(all, fmt.Sprintf("%s is off, and whether it answered by revision %s from %s on is not known: bring its journal, or, if it stopped before, say when: %s --stopped TIME",
+			all = append(all, fmt.Sprintf("%s was declared off, and may have routed calls with revision %s after %s. Restore its journal, or if it stopped before then, record when: %s --stopped TIME",
 				o.Member, o.Revision, stamp(o.Differs), o.Member.OffCommand()))
 		case WhyWitness:
-			all = append(all, fmt.Sprintf("no live member of revision %s has reported, so nobody can say what came after it: start one, or, if none is left: cutoverctl store init --reason \"no edge is left\"", o.Revision))
+			all = append(all, fmt.Sprintf("no active member of revision %s has reported, so later revisions may be missing. Start one, or if none is left: cutoverctl store init --reason \"no edge is left\"", o.Revision))
 		default:
-			all = append(all, "neither the store nor any report has a chain; if there never was one: cutoverctl store init --reason \"the first start\"; if it was lost and there is a backup: cutoverctl restore FILE")
+			all = append(all, "Redis is not initialized, and no edge has data to recover. For a new installation: cutoverctl store init --reason \"the first start\"; to restore a backup: cutoverctl restore FILE")
 		}
 	}
 	return "recovery is blocked: " + strings.Join(all, "; ")

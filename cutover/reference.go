@@ -62,9 +62,9 @@ func (s *Store) Put(l List) {
 }
 
 var (
-	errUnrecovered = errors.New("the store's generation is not recovered; see status for who has not reported")
-	errNotPending  = errors.New("that revision is not pending: it is committed, aborted or was never proposed here")
-	errTooLate     = errors.New("the deadline of that revision is over")
+	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that have not reported")
+	errNotPending  = errors.New("the revision is not pending: it was committed, aborted or never proposed")
+	errTooLate     = errors.New("the deadline of the revision has passed")
 )
 
 func (s *Store) works() error {
@@ -92,17 +92,17 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 		return nil, err
 	}
 	if s.Pending != nil {
-		return nil, fmt.Errorf("revision %s is pending, proposed until %s; wait for its outcome or abort it", s.Pending.ID, stamp(s.Deadline))
+		return nil, fmt.Errorf("revision %s is pending until %s; wait for it to finish, or abort it", s.Pending.ID, stamp(s.Deadline))
 	}
 	if _, known := s.Aborted[next.ID]; known || next.ID == s.Committed.id() {
-		return nil, fmt.Errorf("revision %s was proposed before; draw a new id", next.ID)
+		return nil, fmt.Errorf("revision %s was already proposed; use a new ID", next.ID)
 	}
 	f := s.fleet(next)
 	soonest := now.Truncate(time.Microsecond).Add(f.Lead)
 	if next.Floats() {
 		after, until := Room(s.Committed, next)
 		if !soonest.After(after) || !before(soonest, until) {
-			return nil, fmt.Errorf("revision %s: the earliest instant, %s, does not lie between %s and the next change at %s; plan it after that", next.ID, stamp(soonest), stamp(after), stamp(until))
+			return nil, fmt.Errorf("revision %s: the earliest possible time, %s, is not between %s and the next change at %s; schedule it after that change", next.ID, stamp(soonest), stamp(after), stamp(until))
 		}
 		next = next.Filled(soonest)
 	}
@@ -111,10 +111,10 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 	}
 	d := Differs(s.Committed, next)
 	if d != Never && d.Before(soonest) {
-		return nil, fmt.Errorf("revision %s differs from %s on, which is less than lead %s ahead; propose from %s on", next.ID, stamp(d), f.Lead, stamp(soonest))
+		return nil, fmt.Errorf("revision %s takes effect at %s, within the lead time of %s; schedule it for %s or later", next.ID, stamp(d), f.Lead, stamp(soonest))
 	}
 	if b := Behind(s.Committed, next); now.Before(b.Add(f.Guard)) {
-		return nil, fmt.Errorf("revision %s drops a cutover whose last turn is at %s; wait until guard %s after it", next.ID, stamp(b), f.Guard)
+		return nil, fmt.Errorf("revision %s drops a cutover whose last flip is at %s; wait for the guard time of %s after that flip", next.ID, stamp(b), f.Guard)
 	}
 	s.Pending, s.Acked, s.Deadline = next, map[MemberID]bool{}, now.Add(f.PrepareTimeout)
 	if d != Never && d.Add(-f.Guard).Before(s.Deadline) {
@@ -137,11 +137,11 @@ func (s *Store) fits(next *Revision) error {
 		c := &next.Schedule[i]
 		l, here := s.Lists[c.List]
 		if !here || l.Len() != c.Count {
-			return fmt.Errorf("revision %s: cutover %s: list %.12s of %d numbers is not here; put it first", next.ID, c.ID, c.List, c.Count)
+			return fmt.Errorf("revision %s: cutover %s: number list %.12s (%d numbers) is missing; upload it first", next.ID, c.ID, c.List, c.Count)
 		}
 		for j, other := range all {
 			if n, meet := l.Meets(other); meet {
-				return fmt.Errorf("revision %s: %s is in cutover %s and in %s; a number is in one at a time", next.ID, n, next.Schedule[j].ID, c.ID)
+				return fmt.Errorf("revision %s: %s is in both cutover %s and cutover %s; a number can be in only one at a time", next.ID, n, next.Schedule[j].ID, c.ID)
 			}
 		}
 		all = append(all, l)
@@ -163,7 +163,7 @@ func (s *Store) Ack(m MemberID, id RevisionID, now time.Time) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !s.Pending.Has(m) || s.IsOff(m):
-		return fmt.Errorf("%s is no member of revision %s, or is declared off", m, id)
+		return fmt.Errorf("%s is not a member of revision %s, or was declared off", m, id)
 	case !now.Before(s.Deadline):
 		return errTooLate
 	}
@@ -208,7 +208,7 @@ func (s *Store) Refuse(m MemberID, id RevisionID, reason string) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !s.Pending.Has(m) || s.IsOff(m):
-		return fmt.Errorf("%s is no member of revision %s, or is declared off", m, id)
+		return fmt.Errorf("%s is not a member of revision %s, or was declared off", m, id)
 	}
 	s.abort(string(m) + ": " + reason)
 	return nil
@@ -224,7 +224,7 @@ func (s *Store) Abort(id RevisionID, now time.Time, operator bool) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !operator && now.Before(s.Deadline):
-		return fmt.Errorf("revision %s has until %s; only an operator may abort it before", id, stamp(s.Deadline))
+		return fmt.Errorf("revision %s is pending until %s; only an operator can abort it earlier", id, stamp(s.Deadline))
 	}
 	s.abort("aborted")
 	return nil
@@ -287,7 +287,7 @@ func (s *Store) Leave(m MemberID, stopped, now time.Time) error {
 		return err
 	}
 	if s.Committed.Has(m) && !s.liveBut(m) {
-		return fmt.Errorf("%s is the last live member: keep it running until another has joined, or stop it and keep its journal", m)
+		return fmt.Errorf("%s is the last active edge; keep it running until another has joined, or stop it and keep its data directory", m)
 	}
 	return s.DeclareOff(m, stopped, now)
 }
@@ -324,7 +324,7 @@ func (s *Store) Adopt() error {
 	case err != nil:
 		return err
 	case s.Committed == nil || s.liveBut(""):
-		return errors.New("there is a live member, or no chain; nothing is to be adopted")
+		return errors.New("nothing to adopt: the chain has an active member, or does not exist")
 	}
 	s.Adopted = true
 	return nil
@@ -337,9 +337,9 @@ func (s *Store) Adopt() error {
 func (s *Store) Begin(g, over Generation, life string) error {
 	switch {
 	case s.Life != life || s.Generation != over:
-		return fmt.Errorf("generation %s of life %s stands, not %s of %s", s.Generation, s.Life, over, life)
+		return fmt.Errorf("the current generation is %s on Redis instance %s, not %s on %s", s.Generation, s.Life, over, life)
 	case !g.Above(over) || g.Nonce == "":
-		return fmt.Errorf("generation %s is not above %s", g, over)
+		return fmt.Errorf("generation %s is not newer than %s", g, over)
 	}
 	s.Generation, s.Begun, s.Recovered, s.Reports = g, life, false, nil
 	return nil
@@ -349,7 +349,7 @@ func (s *Store) Begin(g, over Generation, life string) error {
 func (s *Store) Report(r Report) error {
 	switch {
 	case s.Changed() || r.Generation != s.Generation:
-		return fmt.Errorf("the report is to generation %s, this is %s", r.Generation, s.Generation)
+		return fmt.Errorf("the report is for generation %s, but the current generation is %s", r.Generation, s.Generation)
 	case s.Recovered:
 		s.late(&r)
 		return nil
@@ -385,7 +385,7 @@ func (s *Store) Recover(now time.Time, begin bool) error {
 	case s.Recovered && !s.Changed():
 		return nil
 	case s.Changed():
-		return errors.New("the store changed and no generation has begun on it")
+		return errors.New("Redis was restarted or replaced, and recovery has not started")
 	}
 	v, blocked := s.Barrier(begin).Verdict(now)
 	if len(blocked) > 0 {

@@ -70,16 +70,16 @@ func TestRule01WhatMayFollowWhat(t *testing.T) {
 		r.Schedule = append(r.Schedule, Cutover{ID: "c-9", List: lists[0].ID(), Count: 1, First: routing.Legacy})
 	}
 	for says, change := range map[string]func(*Revision){
-		"was not declared off": func(r *Revision) { r.Members = r.Members[:1] },
-		"changes nothing else": func(r *Revision) { r.Members = append(slices.Clone(r.Members), "z~1"); steps(w.now.Add(time.Hour))(r) },
-		"make it anew":         func(r *Revision) { r.Previous = id(9) },
-		"one at a time":        meets,
-		"is not here": func(r *Revision) {
+		"until it is declared off":    func(r *Revision) { r.Members = r.Members[:1] },
+		"cannot change anything else": func(r *Revision) { r.Members = append(slices.Clone(r.Members), "z~1"); steps(w.now.Add(time.Hour))(r) },
+		"from the current revision":   func(r *Revision) { r.Previous = id(9) },
+		"only one at a time":          meets,
+		"is missing; upload it": func(r *Revision) {
 			r.Schedule[0] = Cutover{ID: "c-8", List: list(7).ID(), Count: 10, First: routing.Legacy}
 		},
-		"has other numbers":     func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
-		"want members ascend":   func(r *Revision) { r.Members = []MemberID{"b~1", "a~1"} },
-		"is shorter than guard": func(r *Revision) { r.Fleet.Lead = time.Second },
+		"changed its numbers":    func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
+		"members must be sorted": func(r *Revision) { r.Members = []MemberID{"b~1", "a~1"} },
+		"is shorter than guard":  func(r *Revision) { r.Fleet.Lead = time.Second },
 	} {
 		_, err := s.Propose(w.next(change), w.now)
 		refused(t, err, says)
@@ -91,14 +91,14 @@ func TestRule01WhatMayFollowWhat(t *testing.T) {
 	s.clear()
 	_ = s.DeclareOff("z~1", time.Time{}, w.now)
 	_, err := s.Propose(w.next(func(r *Revision) { r.Members = append(slices.Clone(r.Members), "z~1") }), w.now)
-	refused(t, err, "under a new identity")
+	refused(t, err, "with a new identity")
 }
 
 func TestRule02OnlyWhatLiesAhead(t *testing.T) {
 	w := newFleet(t, 2)
 	s := w.live()
 	_, err := s.Propose(w.next(steps(w.now.Add(2*time.Second-time.Microsecond))), w.now)
-	refused(t, err, "less than lead")
+	refused(t, err, "within the lead time")
 	w.proposes(t, w.next(steps(w.now.Add(2*time.Second))))
 	_, err = s.Propose(w.next(steps(w.now.Add(time.Hour))), w.now)
 	refused(t, err, "is pending")
@@ -111,7 +111,7 @@ func TestRule02OnlyWhatLiesAhead(t *testing.T) {
 	s.clear()
 	s.Recovered = false
 	_, err = s.Propose(w.next(steps(w.now.Add(time.Hour))), w.now)
-	refused(t, err, "not recovered")
+	refused(t, err, "still recovering")
 }
 
 func TestRule02FlipNowIsTooLateWhenItFlipsByItself(t *testing.T) {
@@ -122,7 +122,7 @@ func TestRule02FlipNowIsTooLateWhenItFlipsByItself(t *testing.T) {
 	}
 	w.now = w.now.Add(3 * time.Second)
 	_, err := w.live().Propose(w.next(steps(time.Time{})), w.now)
-	refused(t, err, "does not lie between")
+	refused(t, err, "is not between")
 	// And a rollback can follow it at once.
 	next := w.proposes(t, w.next(steps(w.now.Add(time.Second), time.Time{})))
 	if d := Differs(w.live().Committed, next); !d.Equal(w.now.Add(2 * time.Second)) {
@@ -134,7 +134,7 @@ func TestRule03TheLastAcknowledgementCommits(t *testing.T) {
 	w := newFleet(t, 3)
 	s := w.live()
 	x := w.proposes(t, w.next(steps(w.now.Add(time.Hour)))).ID
-	refused(t, s.Ack("z~1", x, w.now), "no member")
+	refused(t, s.Ack("z~1", x, w.now), "not a member")
 	refused(t, s.Ack("a~1", id(5), w.now), "not pending")
 	refused(t, s.Ack("a~1", x, w.now.Add(4*time.Second)), "deadline")
 	for i, m := range []MemberID{"a~1", "b~1", "a~1", "c~1"} {
@@ -179,7 +179,7 @@ func TestRule04WhoMayAbort(t *testing.T) {
 	}
 	refused(t, s.Abort(y, w.now, true), "not pending")
 	_, err := s.Propose(func() *Revision { r := w.next(nil); r.ID = x; return r }(), w.now)
-	refused(t, err, "draw a new id")
+	refused(t, err, "use a new ID")
 }
 
 func TestRule05OffCompletesOnlyBeforeTheDeadline(t *testing.T) {
@@ -195,7 +195,7 @@ func TestRule05OffCompletesOnlyBeforeTheDeadline(t *testing.T) {
 		if err := s.DeclareOff("b~1", time.Time{}, when); err != nil || (s.Committed.ID == x) == late {
 			t.Errorf("late %v: %v, committed %s", late, err, s.Committed.ID)
 		}
-		refused(t, s.Leave("a~1", when, when), "last live member")
+		refused(t, s.Leave("a~1", when, when), "last active edge")
 	}
 }
 
@@ -209,14 +209,14 @@ func TestRule06AGenerationBelongsToOneLifeOfTheStore(t *testing.T) {
 	if !seen.Changed || seen.Recovered {
 		t.Fatalf("%+v", seen)
 	}
-	refused(t, s.Ack("a~1", id(1), w.now), "not recovered")
+	refused(t, s.Ack("a~1", id(1), w.now), "still recovering")
 	g := Generation{2, "x"}
-	refused(t, old.Begin(g, old.Generation, "s1"), "stands")
-	refused(t, s.Begin(Generation{1, "y"}, s.Generation, "s1"), "not above")
+	refused(t, old.Begin(g, old.Generation, "s1"), "the current generation is")
+	refused(t, s.Begin(Generation{1, "y"}, s.Generation, "s1"), "not newer")
 	if err := s.Begin(g, s.Generation, "s1"); err != nil {
 		t.Fatal(err)
 	}
-	refused(t, s.Begin(Generation{3, "x"}, Generation{1, "n1"}, "s1"), "stands")
+	refused(t, s.Begin(Generation{3, "x"}, Generation{1, "n1"}, "s1"), "the current generation is")
 	w.round(w.edges...)
 	w.round(w.edges...)
 	w.round(w.edges...)

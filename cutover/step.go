@@ -213,10 +213,10 @@ func (e Edge) predecessor(s *StoreSeen) (base *Revision, follows bool) {
 // its place from then on, and they say what holds after its last turn.
 func checkClock(p Pair, at routing.Interval) error {
 	if d := p.D(); !before(at.Latest, d) {
-		return fmt.Errorf("it differs from %s on, and here it may be %s already; propose it later", stamp(d), stamp(at.Latest))
+		return fmt.Errorf("the change takes effect at %s, and the time on this edge may already be %s; choose a later time", stamp(d), stamp(at.Latest))
 	}
 	if b := Behind(p.Committed, p.Prepared); !at.After(b) {
-		return fmt.Errorf("it drops a cutover whose last turn is at %s, and here it may be %s still; settle it later", stamp(b), stamp(at.Earliest))
+		return fmt.Errorf("the change drops a cutover whose last flip is at %s, and the time on this edge may still be %s; settle it later", stamp(b), stamp(at.Earliest))
 	}
 	return nil
 }
@@ -336,7 +336,7 @@ func (e Edge) publish() Effect {
 }
 
 // over is why an identity ends.
-const over = "declared off, or the chain went on without this journal; a new identity begins"
+const over = "this edge was declared off, or its journal is out of date; rejoining with a new identity"
 
 // sendReport tells a generation that is not yet recovered what the journal holds, and asks
 // it to finish its recovery (rule 7).

@@ -28,29 +28,29 @@ var (
 // Validate says what keeps r from being a body, by itself.
 func (r *Revision) Validate() error {
 	if !isHex(string(r.ID), 32) {
-		return fmt.Errorf("revision %.40q: id: want 32 hex digits, drawn at random", r.ID)
+		return fmt.Errorf("revision %.40q: the ID must be 32 random hex digits", r.ID)
 	}
 	fail := func(format string, args ...any) error {
 		return fmt.Errorf("revision %s: %s", r.ID, fmt.Sprintf(format, args...))
 	}
 	switch first := r.Previous == ""; {
 	case r.Number == 0 || r.Number >= 1<<40:
-		return fail("number %d: want 1 and upwards", r.Number)
+		return fail("number %d is out of range; revisions are numbered from 1", r.Number)
 	case first != (r.Number == 1):
-		return fail("number %d does not go with previous %q: the first of a chain has number 1 and none", r.Number, r.Previous)
+		return fail("number %d does not match previous %q: only the first revision has number 1 and no predecessor", r.Number, r.Previous)
 	case !first && (!isHex(string(r.Previous), 32) || r.Previous == r.ID):
-		return fail("previous %.40q: want the id of another revision", r.Previous)
+		return fail("previous %.40q must be the ID of another revision", r.Previous)
 	case len(r.Members) == 0 || len(r.Members) > MaxMembers:
-		return fail("%d members: want 1 to %d", len(r.Members), MaxMembers)
+		return fail("has %d members, but must have 1 to %d", len(r.Members), MaxMembers)
 	case len(r.Schedule) > MaxCutovers:
-		return fail("%d live cutovers: at most %d; settle those that are done", len(r.Schedule), MaxCutovers)
+		return fail("%d active cutovers exceed the limit of %d; settle the finished ones", len(r.Schedule), MaxCutovers)
 	}
 	for i, m := range r.Members {
 		if err := m.Check(); err != nil {
 			return fail("%v", err)
 		}
 		if i > 0 && m <= r.Members[i-1] {
-			return fail("member %s: want members ascending, each once", m)
+			return fail("member %s: members must be sorted and unique", m)
 		}
 	}
 	if err := r.Fleet.Check(); err != nil {
@@ -62,7 +62,7 @@ func (r *Revision) Validate() error {
 			return fail("%v", err)
 		}
 		if i > 0 && c.ID <= r.Schedule[i-1].ID {
-			return fail("cutover %s: want cutovers ascending by id, each once", c.ID)
+			return fail("cutover %s: cutovers must be sorted by ID and unique", c.ID)
 		}
 	}
 	return nil
@@ -72,7 +72,7 @@ func (r *Revision) Validate() error {
 func (m MemberID) Check() error {
 	id, nonce, ok := strings.Cut(string(m), "~")
 	if !ok || !ident.Valid(id) || !ident.Valid(nonce) {
-		return fmt.Errorf("member %.40q: want edge.id~nonce of letters, digits, dots, dashes and underscores", m)
+		return fmt.Errorf("invalid member %.40q: expected edge.id~nonce, made of letters, digits, dots, dashes and underscores", m)
 	}
 	return nil
 }
@@ -81,11 +81,11 @@ func (m MemberID) Check() error {
 func (f *Fleet) Check() error {
 	for what, d := range map[string]time.Duration{"guard": f.Guard, "lead": f.Lead, "prepare_timeout": f.PrepareTimeout} {
 		if d <= 0 || d > time.Hour || d%time.Microsecond != 0 {
-			return fmt.Errorf("fleet: %s %s: want whole microseconds, above 0 and up to 1h", what, d)
+			return fmt.Errorf("fleet: %s %s must be a whole number of microseconds, greater than 0 and at most 1h", what, d)
 		}
 	}
 	if f.Lead < f.Guard {
-		return fmt.Errorf("fleet: lead %s is shorter than guard %s: nothing proposed could be acknowledged in time", f.Lead, f.Guard)
+		return fmt.Errorf("fleet: lead %s is shorter than guard %s, so edges could never acknowledge a change in time", f.Lead, f.Guard)
 	}
 	return nil
 }
@@ -93,27 +93,27 @@ func (f *Fleet) Check() error {
 func (c *Cutover) check() error {
 	switch {
 	case !ident.Valid(string(c.ID)):
-		return fmt.Errorf("cutover %.40q: want letters, digits, dots, dashes and underscores", c.ID)
+		return fmt.Errorf("invalid cutover ID %.40q: use letters, digits, dots, dashes and underscores", c.ID)
 	case !isHex(string(c.List), 64):
-		return fmt.Errorf("cutover %s: list %.70q: want a SHA-256 in hex", c.ID, c.List)
+		return fmt.Errorf("cutover %s: list %.70q must be a SHA-256 hash in hex", c.ID, c.List)
 	case c.Count < 1 || c.Count > MaxList:
-		return fmt.Errorf("cutover %s: count %d: want 1 to %d", c.ID, c.Count, MaxList)
+		return fmt.Errorf("cutover %s: count %d must be between 1 and %d", c.ID, c.Count, MaxList)
 	case c.First > routing.SpeakOps:
-		return fmt.Errorf("cutover %s: first: no routing_authority", c.ID)
+		return fmt.Errorf("cutover %s: first is not a valid routing_authority", c.ID)
 	case len(c.Turns) > MaxTurns:
-		return fmt.Errorf("cutover %s: %d turns: at most %d; settle it and plan a new one", c.ID, len(c.Turns), MaxTurns)
+		return fmt.Errorf("cutover %s: %d flips exceed the limit of %d; settle it and plan a new cutover", c.ID, len(c.Turns), MaxTurns)
 	}
 	holder := c.First
 	for i, t := range c.Turns {
 		floating := t.At.IsZero() && i == len(c.Turns)-1
 		switch {
 		case t.Authority > routing.SpeakOps || t.Authority == holder:
-			return fmt.Errorf("cutover %s: turn %d: %s held already; a turn changes who does", c.ID, i+1, t.Authority)
+			return fmt.Errorf("cutover %s: flip %d does not change the side: %s already has the numbers", c.ID, i+1, t.Authority)
 		case floating:
 		case t.At.Before(earliest) || !t.At.Before(latest) || t.At.Nanosecond()%1000 != 0:
-			return fmt.Errorf("cutover %s: turn %d: %s: want whole microseconds in the years 2000 to 2199", c.ID, i+1, t.At.UTC().Format(time.RFC3339Nano))
+			return fmt.Errorf("cutover %s: flip %d: %s must be in whole microseconds, between the years 2000 and 2199", c.ID, i+1, t.At.UTC().Format(time.RFC3339Nano))
 		case i > 0 && !t.At.After(c.Turns[i-1].At):
-			return fmt.Errorf("cutover %s: turn %d is not after turn %d", c.ID, i+1, i)
+			return fmt.Errorf("cutover %s: flip %d must be later than flip %d", c.ID, i+1, i)
 		}
 		holder = t.Authority
 	}
@@ -127,7 +127,7 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		return fmt.Errorf("revision %s: %s", next.ID, fmt.Sprintf(format, args...))
 	}
 	if next.Previous != prev.id() || next.Number != prev.number()+1 {
-		return fail("follows %q as number %d, but the chain stands at %q, number %d; make it anew on that",
+		return fail("follows %q as number %d, but the current revision is %q, number %d; retry from the current revision",
 			next.Previous, next.Number, prev.id(), prev.number())
 	}
 	joined := false
@@ -137,12 +137,12 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		}
 		joined = true
 		if off(m) {
-			return fail("member %s was declared off; it comes back under a new identity", m)
+			return fail("member %s was declared off and must rejoin with a new identity", m)
 		}
 	}
 	if prev == nil {
 		if len(next.Schedule) > 0 {
-			return fail("the first of a chain has no cutovers yet")
+			return fail("the first revision cannot contain cutovers")
 		}
 		return nil
 	}
@@ -150,18 +150,18 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		// An edge that is removed while it runs would go on answering by prev when next is
 		// in force.
 		if !next.Has(m) && !off(m) {
-			return fail("member %s was not declared off; declare it off first, or keep it", m)
+			return fail("member %s cannot be removed until it is declared off", m)
 		}
 	}
 	// An edge that joins has not followed the earlier revisions. It can agree to one that
 	// gives the same answers as prev at every instant.
 	if joined && (next.Fleet != prev.Fleet || !slices.EqualFunc(next.Schedule, prev.Schedule, equal)) {
-		return fail("an edge joins by a revision that changes nothing else")
+		return fail("a revision that adds an edge cannot change anything else")
 	}
 	for i := range next.Schedule {
 		c := &next.Schedule[i]
 		if was := prev.Cutover(c.ID); was != nil && (was.List != c.List || was.Count != c.Count || was.First != c.First) {
-			return fail("cutover %s has other numbers than before, or another beginning; drop it and plan a new one", c.ID)
+			return fail("cutover %s changed its numbers or its starting side; cancel it and plan a new one", c.ID)
 		}
 	}
 	return nil

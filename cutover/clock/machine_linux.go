@@ -70,11 +70,11 @@ func (m This) Lacks() error {
 		lacks = append(lacks, errForgets)
 	}
 	if synchronised, err := disciplined(); err != nil {
-		lacks = append(lacks, fmt.Errorf("adjtimex(2) is refused (%w), so the machine's clock counts as not synchronised, and without Redis store time becomes uncertain twice as fast; allow it (in a unit: no ProtectClock=yes, and SystemCallFilter=adjtimex)", err))
+		lacks = append(lacks, fmt.Errorf("adjtimex(2) is not permitted (%w), so the system clock is treated as unsynchronized and clock error grows twice as fast during a Redis outage. In the systemd unit, remove ProtectClock=yes and add SystemCallFilter=adjtimex", err))
 	} else if !synchronised {
-		lacks = append(lacks, errors.New("the machine's clock is not synchronised, so without Redis store time becomes uncertain twice as fast; run chrony or systemd-timesyncd"))
+		lacks = append(lacks, errors.New("the system clock is not synchronized, so clock error grows twice as fast during a Redis outage; run chrony or systemd-timesyncd"))
 	}
 	return errors.Join(lacks...)
 }
 
-var errForgets = errors.New("one boot cannot be told from the next: " + bootID + " cannot be read, and neither /dev/shm nor /run is a tmpfs with an id. An edge that restarts while Redis is away will refuse calls to numbers in a cutover; show it that file (in a unit: no ProcSubset=pid)")
+var errForgets = errors.New("cannot detect reboots: " + bootID + " is unreadable, and neither /dev/shm nor /run is a tmpfs with an ID. If the edge restarts during a Redis outage, it will reject calls to numbers in a cutover. Make the file readable (in the systemd unit, remove ProcSubset=pid)")

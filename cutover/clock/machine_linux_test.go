@@ -34,7 +34,7 @@ func TestAClockThatWillForgetSaysSo(t *testing.T) {
 	m := newBox()
 	m.id = ""
 	c, err := New(Options{Machine: m, Path: filepath.Join(t.TempDir(), "clock.json")})
-	if err == nil || !strings.Contains(err.Error(), "ProcSubset=pid") || !strings.Contains(err.Error(), "restarts while Redis is away") {
+	if err == nil || !strings.Contains(err.Error(), "ProcSubset=pid") || !strings.Contains(err.Error(), "restarts during a Redis outage") {
 		t.Errorf("said: %v", err)
 	}
 	c.Hear(Reading{Store: storeStart, Epoch: "a", Settled: true}, c.Mark())

@@ -63,7 +63,7 @@ func (c *Clock) resume() error {
 		err = json.Unmarshal(text, &s)
 	}
 	if err != nil {
-		return fmt.Errorf("clock: %s cannot be read, store time is unknown until the store answers: %w", c.path, err)
+		return fmt.Errorf("clock: cannot read %s, so the time is unknown until Redis responds: %w", c.path, err)
 	}
 	if s.Version != savedVersion || s.Boot == "" || s.Boot != c.machine.Boot() || s.Hi < s.Lo {
 		return nil

@@ -20,7 +20,7 @@ type answer struct {
 func readAnswer(reply any) (answer, error) {
 	list, ok := reply.([]any)
 	if !ok || len(list)%2 != 1 {
-		return answer{}, fmt.Errorf("the store answered %.80q, which is none of our scripts' answers", fmt.Sprint(reply))
+		return answer{}, fmt.Errorf("unexpected reply from Redis: %.80q", fmt.Sprint(reply))
 	}
 	a := answer{text: make(map[string]string, len(list)/2), tables: map[string][]any{}}
 	a.word, _ = list[0].(string)
@@ -58,14 +58,14 @@ func (a answer) members(name string) []cutover.MemberID {
 func (a answer) pairs(name string) ([][2]string, error) {
 	flat := a.tables[name]
 	if len(flat)%2 != 0 {
-		return nil, errors.New("the store answered a name without a value")
+		return nil, errors.New("unexpected reply from Redis: a field has no value")
 	}
 	all := make([][2]string, 0, len(flat)/2)
 	for i := 0; i < len(flat); i += 2 {
 		k, ok := flat[i].(string)
 		v, also := flat[i+1].(string)
 		if !ok || !also {
-			return nil, fmt.Errorf("the store answered %.40q where text belongs", fmt.Sprint(flat[i]))
+			return nil, fmt.Errorf("unexpected reply from Redis: %.40q is not a string", fmt.Sprint(flat[i]))
 		}
 		all = append(all, [2]string{k, v})
 	}

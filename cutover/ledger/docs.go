@@ -29,7 +29,7 @@ const MaxDocument = 1 << 20
 // is an error.
 func (l *Ledger) Documents(kind string) (*Documents, error) {
 	if !kindForm.MatchString(kind) {
-		return nil, fmt.Errorf("ledger: documents %.60q: want lower case letters, digits, dots and underscores", kind)
+		return nil, fmt.Errorf("ledger: invalid document kind %.60q: use lowercase letters, digits, dots and underscores", kind)
 	}
 	return &Documents{l, kind}, nil
 }
@@ -90,7 +90,7 @@ func (d *Documents) Write(ctx context.Context, c Change) (uint64, error) {
 		return 0, fmt.Errorf("ledger: %s: %w", d.kind, err)
 	}
 	if len(c.Bytes) > MaxDocument {
-		return 0, fmt.Errorf("ledger: %s %s: %d bytes are too many; at most %d", d.kind, c.ID, len(c.Bytes), MaxDocument)
+		return 0, fmt.Errorf("ledger: %s %s: %d bytes exceed the limit of %d", d.kind, c.ID, len(c.Bytes), MaxDocument)
 	}
 	verb := "put"
 	if c.Bytes == nil {
@@ -134,17 +134,17 @@ func (d *Documents) Read(ctx context.Context, id string) (Document, bool, error)
 func (d *Documents) All(ctx context.Context) ([]Document, error) {
 	all, err := d.Scan(ctx)
 	if i := slices.IndexFunc(all, func(doc Document) bool { return doc.Revision == 0 }); i >= 0 {
-		return nil, fmt.Errorf("ledger: %s: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is no document", all[i].ID)})
+		return nil, fmt.Errorf("ledger: %s: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is not a valid document", all[i].ID)})
 	}
 	return all, err
 }
 
 func checkID(id, operation string) error {
 	if id == "" || len(id) > 128 || strings.ContainsFunc(id, func(r rune) bool { return r <= ' ' || r == 0x7f }) {
-		return fmt.Errorf("id %.140q: want 1 to 128 characters without spaces", id)
+		return fmt.Errorf("invalid ID %.140q: use 1 to 128 characters without spaces", id)
 	}
 	if len(operation) > 128 {
-		return fmt.Errorf("operation id of %d bytes is too long; at most 128", len(operation))
+		return fmt.Errorf("the operation ID is %d bytes long; the limit is 128", len(operation))
 	}
 	return nil
 }
@@ -171,7 +171,7 @@ type Event struct {
 // 100,000 or so are kept.
 func (l *Ledger) Tell(ctx context.Context, e Event) error {
 	if !kindForm.MatchString(e.Kind) {
-		return fmt.Errorf("ledger: event kind %.60q: want lower case letters, digits, dots and underscores", e.Kind)
+		return fmt.Errorf("ledger: invalid event kind %.60q: use lowercase letters, digits, dots and underscores", e.Kind)
 	}
 	flat := []string{"kind", e.Kind, "cutover", string(e.Cutover), "order", e.Order, "detail", e.Detail}
 	args := []any{e.Operation, fingerprint(flat...)}

@@ -102,7 +102,7 @@ func (l *Ledger) entries(ctx context.Context, after string, most int) ([]Entry, 
 func readEntry(row any) (Entry, error) {
 	pair, _ := row.([]any)
 	if len(pair) != 2 {
-		return Entry{}, fmt.Errorf("an entry of the stream is none: %.60q", fmt.Sprint(row))
+		return Entry{}, fmt.Errorf("malformed stream entry: %.60q", fmt.Sprint(row))
 	}
 	id, _ := pair[0].(string)
 	flat, _ := pair[1].([]any)
@@ -148,17 +148,17 @@ func (c *Chain) Add(e *Entry) {
 	was, before, _ := entryNumber(c.Head.ID)
 	switch {
 	case !ok:
-		c.breaks(e, "its id is none of the journal's")
+		c.breaks(e, "invalid entry ID")
 	case e.Sum() != e.Hash:
-		c.breaks(e, "its text does not have its hash: it was changed")
+		c.breaks(e, "hash mismatch: the entry was modified")
 	case !c.started:
 		c.Whole = e.Previous == ""
 	case e.Previous != c.Head.Hash:
-		c.breaks(e, fmt.Sprintf("it does not follow %s: something in between was removed, or changed together with its hash", c.Head.ID))
+		c.breaks(e, fmt.Sprintf("does not link to %s: an entry in between was removed, or was modified and rehashed", c.Head.ID))
 	case generation == was && seq != before+1:
-		c.breaks(e, fmt.Sprintf("entries between %s and it are missing", c.Head.ID))
+		c.breaks(e, fmt.Sprintf("entries are missing between %s and this one", c.Head.ID))
 	case generation != was && (generation < was || seq != 1 || e.Kind() != "generation"):
-		c.breaks(e, "a generation does not begin like this")
+		c.breaks(e, "invalid first entry of a generation")
 	}
 	if !c.started {
 		c.First, c.started = e.Head(), true
@@ -216,7 +216,7 @@ func (l *Ledger) Verify(ctx context.Context) (Verified, error) {
 			continue
 		}
 		if v.Head != head {
-			v.Breaks = append(v.Breaks, Break{head.ID, "the newest entry that the state names is not the last of the journal: the tail was removed"})
+			v.Breaks = append(v.Breaks, Break{head.ID, "the journal is truncated: its newest entries were removed"})
 		}
 		return v, nil
 	}

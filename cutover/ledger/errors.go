@@ -18,16 +18,16 @@ type UnrecoveredError struct {
 
 func (e *UnrecoveredError) Error() string {
 	if e.Changed {
-		return "the store was restarted, promoted or emptied, and no edge has begun its recovery; see that the edges reach it"
+		return "Redis was restarted, promoted or flushed, and no edge has started recovering it; check that the edges can reach Redis"
 	}
-	return fmt.Sprintf("the store is recovering in generation %s; `cutoverctl store` names the edges whose reports are missing, and what to do", e.Generation)
+	return fmt.Sprintf("Redis is recovering (generation %s); to see which edges have not reported: cutoverctl store status", e.Generation)
 }
 
 // EmptyError says that the store has no chain.
 type EmptyError struct{}
 
 func (*EmptyError) Error() string {
-	return "the store has no chain; if no edge knows one either, begin it: cutoverctl store init --reason \"the first start\""
+	return "Redis is not initialized. For a new installation: cutoverctl store init --reason \"the first start\""
 }
 
 // ExistsError refuses to begin a chain beside one that is there, or to take one
@@ -41,15 +41,15 @@ type ExistsError struct {
 
 func (e *ExistsError) Error() string {
 	if len(e.Reported) > 0 {
-		return fmt.Sprintf("edges bring back a chain that this store has lost (%s reported); let them recover it", list(e.Reported))
+		return fmt.Sprintf("Redis lost its data, and the edges are restoring it (reported so far: %s); wait for the recovery to finish", list(e.Reported))
 	}
 	if e.Live {
-		return fmt.Sprintf("revision %d (%s) has a live member; start it, or declare it off first", e.Number, e.Committed)
+		return fmt.Sprintf("revision %d (%s) still has an active edge; start that edge, or declare it off first", e.Number, e.Committed)
 	}
 	if e.Number == 0 {
-		return "the store is ready for its first revision already; start an edge"
+		return "Redis is already initialized; start an edge"
 	}
-	return fmt.Sprintf("the store has a chain already, at revision %d (%s); add edges to it by starting them", e.Number, e.Committed)
+	return fmt.Sprintf("Redis is already initialized, at revision %d (%s); new edges join when they start", e.Number, e.Committed)
 }
 
 // GenerationError says that the caller and the store speak of different
@@ -58,9 +58,9 @@ type GenerationError struct{ Store, Caller cutover.Generation }
 
 func (e *GenerationError) Error() string {
 	if e.Caller.Above(e.Store) {
-		return fmt.Sprintf("this store is at generation %s, but %s has begun elsewhere since: it may be an old master that was left behind; see that redis.addresses names the present one. It is believed again once it has recovered above that", e.Store, e.Caller)
+		return fmt.Sprintf("this Redis is at generation %s, but the fleet has moved on to %s, so it may be a former primary. Check that redis.addresses points to the current primary. This Redis is ignored until it recovers to a newer generation", e.Store, e.Caller)
 	}
-	return fmt.Sprintf("the store is at generation %s and you ask in %s; read the status and ask again", e.Store, e.Caller)
+	return fmt.Sprintf("Redis is at generation %s, but the request was for %s; try again", e.Store, e.Caller)
 }
 
 // PendingError says that another proposal is under way: one at a time.
@@ -72,7 +72,7 @@ type PendingError struct {
 }
 
 func (e *PendingError) Error() string {
-	return fmt.Sprintf("revision %s of %.60s is under way until %s and waits for %s; try again when it is done, or abort it",
+	return fmt.Sprintf("change %s by %.60s is in progress until %s, waiting for %s; try again when it finishes",
 		e.Pending, e.Proposer, clockTime(e.Deadline), list(e.Waiting))
 }
 
@@ -83,14 +83,14 @@ type StaleError struct {
 }
 
 func (e *StaleError) Error() string {
-	return fmt.Sprintf("the chain stands at revision %d (%s), not at %s; make the change anew on that", e.Number, e.Committed, e.Asked)
+	return fmt.Sprintf("another change was committed first: the current revision is %d (%s), not %s; try again", e.Number, e.Committed, e.Asked)
 }
 
 // SoonError refuses a revision that differs too soon for every edge to hear of it.
 type SoonError struct{ Differs, Earliest time.Time }
 
 func (e *SoonError) Error() string {
-	return fmt.Sprintf("the change would take force at %s; the earliest is %s, so that every edge can agree to it: choose a later time, or flip now", clockTime(e.Differs), clockTime(e.Earliest))
+	return fmt.Sprintf("%s is too soon for every edge to acknowledge the change; choose %s or later, or flip now", clockTime(e.Differs), clockTime(e.Earliest))
 }
 
 // RoomError refuses a change "now" that would not come between the steps around it.
@@ -102,16 +102,16 @@ type RoomError struct {
 
 func (e *RoomError) Error() string {
 	if !e.Before.IsZero() && !e.Earliest.Before(e.Before) {
-		return fmt.Sprintf("the earliest it can take force is %s, but a step that it replaces comes at %s; wait until that has happened and decide anew", clockTime(e.Earliest), clockTime(e.Before))
+		return fmt.Sprintf("the change cannot take effect before %s, but the flip that it replaces is at %s; wait for that flip, then decide again", clockTime(e.Earliest), clockTime(e.Before))
 	}
-	return fmt.Sprintf("the earliest it can take force is %s, but the step before it comes only at %s; wait until that has happened", clockTime(e.Earliest), clockTime(e.After))
+	return fmt.Sprintf("the change would take effect at %s, before the preceding flip at %s; wait for that flip", clockTime(e.Earliest), clockTime(e.After))
 }
 
 // UnsettledError refuses to drop a cutover whose last step is not behind.
 type UnsettledError struct{ Behind time.Time }
 
 func (e *UnsettledError) Error() string {
-	return fmt.Sprintf("a cutover that the revision drops takes its last step at %s; wait until that is behind for certain", clockTime(e.Behind))
+	return fmt.Sprintf("cannot drop a cutover until after its last flip at %s; try again later", clockTime(e.Behind))
 }
 
 // MemberError says what is wrong with an edge in a step.
@@ -123,13 +123,13 @@ type MemberError struct {
 func (e *MemberError) Error() string {
 	switch e.Problem {
 	case "removed":
-		return fmt.Sprintf("edge %s was not declared off, so it may not be left out: it would answer by the old revision; declare it off first", e.Edge)
+		return fmt.Sprintf("edge %s cannot be removed while it may still be routing calls; declare it off first", e.Edge)
 	case "last":
-		return fmt.Sprintf("edge %s is the last live member: keep it running until another has joined, or stop it and keep its journal", e.Edge)
+		return fmt.Sprintf("edge %s is the last active edge; keep it running until another has joined, or stop it and keep its data directory", e.Edge)
 	case "off":
-		return fmt.Sprintf("edge %s was declared off; it comes back under a new identity", e.Edge)
+		return fmt.Sprintf("edge %s was declared off and must rejoin with a new identity", e.Edge)
 	}
-	return fmt.Sprintf("edge %s is no member of this revision; it joins by one of its own", e.Edge)
+	return fmt.Sprintf("edge %s is not a member of this revision; it must join the fleet first", e.Edge)
 }
 
 // OverlapError refuses a number that is in another cutover.
@@ -144,7 +144,7 @@ func (e *OverlapError) Error() string {
 	if e.Count > 1 {
 		more = fmt.Sprintf(" and at least %d more", e.Count-1)
 	}
-	return fmt.Sprintf("cutover %s: number %s%s is already in cutover %s; take it out of one of them, or settle that first", e.Cutover, e.Number, more, e.Other)
+	return fmt.Sprintf("cutover %s: number %s%s is already in cutover %s; remove it from one of them, or settle the other cutover first", e.Cutover, e.Number, more, e.Other)
 }
 
 // ListError says what is wrong with a list of numbers.
@@ -168,7 +168,7 @@ type LateError struct {
 }
 
 func (e *LateError) Error() string {
-	return fmt.Sprintf("revision %s: its deadline was %s; it will be aborted: propose it anew", e.ID, clockTime(e.Deadline))
+	return fmt.Sprintf("revision %s missed its deadline of %s and will be aborted; try again", e.ID, clockTime(e.Deadline))
 }
 
 // EarlyError refuses to abort as overdue what is not.
@@ -178,7 +178,7 @@ type EarlyError struct {
 }
 
 func (e *EarlyError) Error() string {
-	return fmt.Sprintf("revision %s may still be acknowledged until %s; only an operator aborts it before", e.ID, clockTime(e.Deadline))
+	return fmt.Sprintf("revision %s can still be acknowledged until %s; only an operator can abort it earlier", e.ID, clockTime(e.Deadline))
 }
 
 // AbortedError says that a revision was aborted, with the reason as it was given.
@@ -188,14 +188,14 @@ type AbortedError struct {
 }
 
 func (e *AbortedError) Error() string {
-	return fmt.Sprintf("revision %s was aborted (%.200s); propose a new one", e.ID, e.Why)
+	return fmt.Sprintf("revision %s was aborted (%.200s); try again", e.ID, e.Why)
 }
 
 // CommittedError says that it is too late to abort.
 type CommittedError struct{ ID cutover.RevisionID }
 
 func (e *CommittedError) Error() string {
-	return fmt.Sprintf("revision %s is committed; change it by a new one: cancel, move or roll back", e.ID)
+	return fmt.Sprintf("revision %s is already committed; cancel, move or roll back the cutover instead", e.ID)
 }
 
 // UnknownError says that the store knows nothing of a revision. That proves
@@ -203,7 +203,7 @@ func (e *CommittedError) Error() string {
 type UnknownError struct{ ID cutover.RevisionID }
 
 func (e *UnknownError) Error() string {
-	return fmt.Sprintf("revision %s is not known here, neither as proposed nor as committed nor as aborted; read the status", e.ID)
+	return fmt.Sprintf("Redis has no record of revision %s; check: cutoverctl store status", e.ID)
 }
 
 // ConflictError says that a document is not the one the writer had read.
@@ -214,18 +214,18 @@ type ConflictError struct {
 }
 
 func (e *ConflictError) Error() string {
-	is := "there is none"
+	is := "it does not exist"
 	if e.Current != 0 {
 		is = fmt.Sprintf("it is at revision %d", e.Current)
 	}
-	return fmt.Sprintf("%s %.80s: conflict: expected %s, but %s; read it again", e.Kind, e.ID, e.Expected, is)
+	return fmt.Sprintf("%s %.80s was changed concurrently: expected %s, but %s; reload it and try again", e.Kind, e.ID, e.Expected, is)
 }
 
 // OperationError says that an operation id was used before for something else.
 type OperationError struct{ Operation string }
 
 func (e *OperationError) Error() string {
-	return fmt.Sprintf("operation %.80q was used before with other contents; use a new id for a new change", e.Operation)
+	return fmt.Sprintf("operation ID %.80q was already used for a different request; use a new ID", e.Operation)
 }
 
 // FullError says that a bound was hit.
@@ -235,7 +235,7 @@ type FullError struct {
 }
 
 func (e *FullError) Error() string {
-	return fmt.Sprintf("there are %d %s already, which is the most; look for what makes so many", e.Most, e.What)
+	return fmt.Sprintf("reached the limit of %d %s; find out what is creating so many", e.Most, e.What)
 }
 
 func clockTime(t time.Time) string {
@@ -247,7 +247,7 @@ func clockTime(t time.Time) string {
 
 func list[T ~string](all []T) string {
 	if len(all) == 0 {
-		return "nobody"
+		return "none"
 	}
 	var names []string
 	for i, s := range all {

@@ -24,7 +24,7 @@ type keys struct {
 
 func newKeys(prefix string) (keys, error) {
 	if !prefixForm.MatchString(prefix) {
-		return keys{}, fmt.Errorf("redis prefix %.80q: want 1 to 64 letters, digits or any of _ . : -", prefix)
+		return keys{}, fmt.Errorf("invalid Redis prefix %.80q: use 1 to 64 letters, digits or any of _ . : -", prefix)
 	}
 	k := keys{tag: prefix + ":chain:{chain}:"}
 	for _, name := range keyNames {

@@ -139,7 +139,7 @@ func (l *Ledger) node(ctx context.Context) (*redis.Client, error) {
 	case *redis.ClusterClient:
 		return c.MasterForKey(ctx, l.keys.all[0])
 	}
-	return nil, fmt.Errorf("a client of type %T has no connections of its own", l.rdb)
+	return nil, fmt.Errorf("unsupported Redis client type %T", l.rdb)
 }
 
 func misfortune(rdb redis.UniversalClient, err error) error {
@@ -186,7 +186,7 @@ func (l *Ledger) refusal(a answer, r request) error {
 // word is a refusal that only the step itself can make a type of.
 type word struct{ answer }
 
-func (w *word) Error() string { return fmt.Sprintf("the store answered %.40q", w.word) }
+func (w *word) Error() string { return fmt.Sprintf("unexpected reply from Redis: %.40q", w.word) }
 
 // spoken is the answer behind a refusal that has no type of its own yet.
 func spoken(err error) (answer, bool) {
@@ -231,7 +231,7 @@ func (l *Ledger) proposed(id cutover.RevisionID, a answer, prev *cutover.Revisio
 // remember caches the result of decoding the revision with the given ID.
 func (l *Ledger) remember(id cutover.RevisionID, r *cutover.Revision, err error) (*cutover.Revision, error) {
 	if err == nil && r.ID != id {
-		err = fmt.Errorf("it is that of %s", r.ID)
+		err = fmt.Errorf("it belongs to revision %s", r.ID)
 	}
 	if err != nil {
 		return nil, &feed.KeyError{Key: l.keys.all[1], Problem: fmt.Sprintf("body of %s: %v", id, err)}

@@ -57,7 +57,7 @@ func (l *Ledger) List(ctx context.Context, id cutover.ListID) (cutover.List, err
 	for part, parts := 0, 1; part < parts; part++ {
 		a, _, err := l.run(ctx, request{step: listStep, key: l.keys.list(id), args: []any{"get", part}})
 		if refused, ok := spoken(err); ok && refused.word == "unlisted" {
-			err = fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: "the store does not have it; bring it again"})
+			err = fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: "not found in Redis; submit it again"})
 		}
 		if err != nil {
 			return cutover.List{}, err
@@ -67,7 +67,7 @@ func (l *Ledger) List(ctx context.Context, id cutover.ListID) (cutover.List, err
 	}
 	list, err := cutover.DecodeList(id, text.Bytes())
 	if err != nil {
-		return cutover.List{}, fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: fmt.Sprintf("what the store has under this name is another one (%v); delete redis key %s and bring it again", err, l.keys.list(id))})
+		return cutover.List{}, fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: fmt.Sprintf("the copy in Redis is corrupt (%v); delete the Redis key %s and submit the list again", err, l.keys.list(id))})
 	}
 	return list, nil
 }
@@ -116,7 +116,7 @@ func (l *Ledger) claim(ctx context.Context, p Proposal, c *cutover.Cutover) (tak
 			}
 			continue
 		case ok && refused.word == "relisted":
-			return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "it has other numbers already; drop it and plan a new one"})
+			return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "the cutover already has different numbers; cancel it and plan a new one"})
 		case ok && refused.word == "overlap":
 			return nil, fmt.Errorf("ledger: claim: %w", &OverlapError{c.ID, cutover.ID(refused.text["other"]), refused.text["number"], int(refused.number("count"))})
 		case err != nil:
@@ -125,13 +125,13 @@ func (l *Ledger) claim(ctx context.Context, p Proposal, c *cutover.Cutover) (tak
 		taken = append(taken, linesOf[cutover.ID](a.text["taken"])...)
 		if a.text["next"] == a.text["parts"] {
 			if n := a.number("count"); int(n) != c.Count {
-				return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("it has %d numbers, not %d; correct the count", n, c.Count)})
+				return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("contains %d numbers, not %d; correct the count", n, c.Count)})
 			}
 			return taken, nil
 		}
 		part = a.text["next"]
 	}
-	return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "another proposal claims its numbers all the time; see which one, and agree"})
+	return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "another change keeps claiming the same numbers; wait for it to finish and try again"})
 }
 
 // bring uploads a list that the store lacks, from whoever has it.
@@ -141,11 +141,11 @@ func (l *Ledger) bring(ctx context.Context, p Proposal, c *cutover.Cutover) erro
 		return l.PutList(ctx, p.Lists[i])
 	}
 	if l.opts.Lists == nil {
-		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "neither the store nor this proposal has it; bring it again"})
+		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "not found in Redis or in this request; submit it again"})
 	}
 	list, err := l.opts.Lists(c.List)
 	if err != nil {
-		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("the store has lost it, and so has this edge (%v); bring it again", err)})
+		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("not found in Redis or on this edge (%v); submit it again", err)})
 	}
 	return l.PutList(ctx, list)
 }

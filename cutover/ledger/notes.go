@@ -32,9 +32,9 @@ func (n Note) args() ([]any, error) {
 	case n == Note{}:
 		return []any{""}, nil
 	case !kindForm.MatchString(n.Kind) || slices.Contains(ownKinds, n.Kind):
-		return nil, fmt.Errorf("journal: kind %.60q: want lower case letters, digits, dots and underscores, and none of %s", n.Kind, strings.Join(ownKinds, ", "))
+		return nil, fmt.Errorf("journal: invalid kind %.60q: use lowercase letters, digits, dots and underscores; these kinds are reserved: %s", n.Kind, strings.Join(ownKinds, ", "))
 	case len(n.Detail) > maxDetail:
-		return nil, fmt.Errorf("journal: detail of %d bytes is too long; at most %d", len(n.Detail), maxDetail)
+		return nil, fmt.Errorf("journal: the detail is %d bytes long; the limit is %d", len(n.Detail), maxDetail)
 	}
 	return []any{n.Kind, "who", n.Who, "cutover", string(n.Cutover), "order", n.Order, "detail", n.Detail}, nil
 }
@@ -44,7 +44,7 @@ func (n Note) args() ([]any, error) {
 func (l *Ledger) Note(ctx context.Context, operation string, n Note) (string, error) {
 	args, err := n.args()
 	if err == nil && n.Kind == "" {
-		err = errors.New("journal: an entry needs a kind")
+		err = errors.New("journal: the entry has no kind")
 	}
 	if err != nil {
 		return "", fmt.Errorf("ledger: %w", err)

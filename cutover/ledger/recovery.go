@@ -111,7 +111,7 @@ func (l *Ledger) recover(ctx context.Context, g cutover.Generation, who string, 
 			return have, err
 		}
 	}
-	return Replicas{}, errors.New("ledger: recover: the evidence changes all the time; try again")
+	return Replicas{}, errors.New("ledger: recover: the edges' reports kept changing; try again")
 }
 
 // Adopt is the operator's word that no member of the chain is left, their disks

@@ -75,7 +75,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 			case "unclaimed":
 				if try == tries {
 					return Proposed{}, fmt.Errorf("ledger: propose: %w", &ListError{cutover.ListID(refused.text["list"]), cutover.ID(refused.text["cutover"]),
-						"its numbers are claimed by another proposal again and again; see which one, and agree"})
+						"another change keeps claiming the same numbers; wait for it to finish and try again"})
 				}
 				if err := l.claimAll(ctx, p, linesOf[cutover.ID](refused.text["cutovers"])); err != nil {
 					return Proposed{}, err

@@ -30,7 +30,7 @@ func (o *operations) Move(ctx context.Context, who string, id cutover.ID, at tim
 		i := maybePassed(c, now)
 		switch {
 		case i == len(c.Turns) && i > 0:
-			return fmt.Errorf("the last step of cutover %s is behind, at %s; it can only be rolled back", id, c.Last().UTC().Format(time.RFC3339Nano))
+			return fmt.Errorf("cutover %s already flipped at %s; it can only be rolled back", id, c.Last().UTC().Format(time.RFC3339Nano))
 		case i == len(c.Turns):
 			c.Turns = append(c.Turns, routing.Turn{At: at, Authority: c.First.Other()})
 		default:
@@ -56,7 +56,7 @@ func (o *operations) Rollback(ctx context.Context, who string, id cutover.ID) (*
 	return o.edit(ctx, who, "rollback", id, func(c *cutover.Cutover, now time.Time) error {
 		i := maybePassed(c, now)
 		if i == 0 {
-			return fmt.Errorf("cutover %s has not happened; cancel it instead", id)
+			return fmt.Errorf("cutover %s has not flipped yet; cancel it instead", id)
 		}
 		c.Turns = append(c.Turns[:i], routing.Turn{Authority: c.Turns[i-1].Authority.Other()})
 		return nil
@@ -72,7 +72,7 @@ func (o *operations) Abort(ctx context.Context, who, reason string) error {
 		return err
 	}
 	if s.Pending == nil {
-		return fmt.Errorf("nothing is pending")
+		return fmt.Errorf("no change is pending")
 	}
 	defer o.poke()
 	_, err = o.opts.Chain.Abort(ctx, s.Generation, s.Pending.ID, who, ledger.ByOperator, reason)

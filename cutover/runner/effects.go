@@ -21,7 +21,7 @@ func (d *driver) carryOut(ctx context.Context, store timekeeper, effect cutover.
 	case cutover.Publish:
 		if err := d.publish(w); err != nil {
 			// The lists were on disk when the revision was prepared.
-			d.log.Error("cutover: a revision cannot be put in force; this edge takes no calls", "error", err)
+			d.log.Error("cutover: cannot apply revision; not accepting calls", "error", err)
 			d.serving.Store(false)
 		}
 		nudge(d.beat)
@@ -49,7 +49,7 @@ func (d *driver) carryOut(ctx context.Context, store timekeeper, effect cutover.
 	var pending *ledger.PendingError
 	var blocked cutover.Blocked
 	if err != nil && ctx.Err() == nil && !errors.As(err, &pending) && !errors.As(err, &blocked) && !errors.Is(err, errAsked) {
-		d.log.Debug("cutover: a step the store did not take", "step", fmt.Sprintf("%T", effect), "error", err)
+		d.log.Debug("cutover: protocol step failed", "step", fmt.Sprintf("%T", effect), "error", err)
 	}
 	return nil
 }
@@ -65,11 +65,11 @@ func (d *driver) askStore(ctx context.Context, store timekeeper, effect cutover.
 		}
 		return err
 	case cutover.Refuse:
-		d.log.Warn("cutover: this edge cannot prepare a revision and refuses it", "revision", w.ID, "reason", w.Reason)
+		d.log.Warn("cutover: revision rejected by this edge", "revision", w.ID, "reason", w.Reason)
 		_, err := chain.Refuse(ctx, g, d.edge.Self, w.ID, w.Reason)
 		return err
 	case cutover.Abort:
-		_, err := chain.Abort(ctx, g, w.ID, string(d.edge.Self), ledger.Overdue, "not everybody answered in time")
+		_, err := chain.Abort(ctx, g, w.ID, string(d.edge.Self), ledger.Overdue, "timed out waiting for all edges to acknowledge")
 		return err
 	case cutover.Begin:
 		return d.beginGeneration(ctx, w)
@@ -92,7 +92,7 @@ func (d *driver) askStore(ctx context.Context, store timekeeper, effect cutover.
 		var blocked cutover.Blocked
 		switch {
 		case err == nil:
-			d.log.Info("cutover: the store is recovered", "generation", w.Generation.String())
+			d.log.Info("cutover: Redis recovered", "generation", w.Generation.String())
 		case errors.As(err, &blocked) && blocked[0].Why == cutover.WhyChain && d.alone():
 			return d.beginChain(ctx, w.Generation.Number)
 		}
@@ -103,7 +103,7 @@ func (d *driver) askStore(ctx context.Context, store timekeeper, effect cutover.
 		_, err := chain.Leave(ctx, g, w.Self, w.Stopped)
 		return err
 	}
-	return fmt.Errorf("effect %T is not known here", effect)
+	return fmt.Errorf("unknown effect %T", effect)
 }
 
 // publish puts a pair in force.
@@ -123,7 +123,7 @@ func (d *driver) publish(w cutover.Publish) error {
 		d.observer.learn(w.Pair.Committed)
 	}
 	if now := w.Pair.Committed; w.Serving && now != nil && (was == nil || was.ID != now.ID) { // a joiner has only heard of others
-		d.log.Info("cutover: a revision is in force", "revision", now.Number, "id", now.ID, "cutovers", len(now.Schedule), "members", len(now.Members))
+		d.log.Info("cutover: revision applied", "revision", now.Number, "id", now.ID, "cutovers", len(now.Schedule), "members", len(now.Members))
 	}
 	return nil
 }
@@ -155,9 +155,9 @@ func (d *driver) beginGeneration(ctx context.Context, w cutover.Begin) error {
 	switch {
 	case err != nil:
 	case w.Over == (cutover.Generation{}) && d.edge.Generation == (cutover.Generation{}):
-		d.log.Info("cutover: the store has no chain of revisions yet; its first generation begins", "generation", g.String())
+		d.log.Info("cutover: starting the first generation in Redis", "generation", g.String())
 	default:
-		d.log.Warn("cutover: the store is another one than before (restarted, promoted or emptied); a new generation begins", "generation", g.String())
+		d.log.Warn("cutover: Redis was restarted, promoted or flushed; starting recovery", "generation", g.String())
 	}
 	return err
 }
@@ -166,7 +166,7 @@ func (d *driver) beginGeneration(ctx context.Context, w cutover.Begin) error {
 func (d *driver) beginChain(ctx context.Context, number uint64) error {
 	_, _, err := d.opts.Chain.Init(ctx, number, string(d.edge.Self))
 	if err == nil {
-		d.log.Info("cutover: a chain begins on a store that had none", "member", d.edge.Self)
+		d.log.Info("cutover: Redis initialized automatically", "member", d.edge.Self)
 	}
 	return err
 }
@@ -192,12 +192,12 @@ func (d *driver) alone() bool {
 // answer. Each request is an entry in the store's journal, and changes by people wait for it.
 const joinEvery = time.Second
 
-var errAsked = errors.New("this edge has asked to join a moment ago")
+var errAsked = errors.New("this edge already requested to join")
 
 // join proposes the body that adds this edge and changes nothing else (rule 1).
 func (d *driver) join(ctx context.Context, w cutover.Join) error {
 	if !d.opts.Clock.Status().Known {
-		return errors.New("store time is not known here yet: nobody proposes what it could not prepare")
+		return errors.New("cannot propose a change until this edge has synchronized its clock with Redis")
 	}
 	if time.Since(d.asking) < joinEvery {
 		return errAsked
@@ -274,7 +274,7 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 			return nil
 		}
 		if err := d.storage.put(l); err != nil {
-			return cutover.Disagrees{ID: id, Reason: "the list of cutover " + string(c.ID) + " cannot be written down: " + err.Error()}
+			return cutover.Disagrees{ID: id, Reason: "cannot save the number list of cutover " + string(c.ID) + ": " + err.Error()}
 		}
 	}
 	floors, err := d.floors.compile(d.edge.Floors, d.storage.list)
@@ -293,11 +293,11 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 func (d *driver) unfit(f cutover.Fleet) string {
 	c := d.opts.Clock.Status()
 	if c.Error > d.opts.MaxError {
-		return fmt.Sprintf("its clock may be wrong by %v, more than clock.max_error %v: see the link to the store, and its clock; if that was set, what it showed before counts until every edge has read it, or is declared off", c.Error.Round(time.Microsecond), d.opts.MaxError)
+		return fmt.Sprintf("its clock error of %v exceeds clock.max_error (%v). Check the latency to Redis and the Redis host's clock. If that clock was stepped, the error stays high until every edge has read the new time or is declared off", c.Error.Round(time.Microsecond), d.opts.MaxError)
 	}
 	trip, fsync := d.pace.slowest(), d.storage.fsync.slowest()
 	if need := 2*c.Error + busy + trip + fsync; need > f.Guard {
-		return fmt.Sprintf("it needs a guard of %v (twice its clock error %v, a poll of %v, a round trip of %v, an fsync of %v) and the fleet's is %v",
+		return fmt.Sprintf("it needs a guard time of %v (2 x clock error %v, poll %v, round trip %v, fsync %v), but the fleet's guard time is %v",
 			need.Round(time.Microsecond), c.Error.Round(time.Microsecond), busy, trip.Round(time.Microsecond), fsync.Round(time.Microsecond), f.Guard)
 	}
 	return ""

@@ -245,12 +245,12 @@ type troubles struct{ said.Said }
 
 func (t *troubles) once(log *slog.Logger, about string, err error) {
 	if t.News(about, err) {
-		log.Warn("cutover: what is in force stays in force meanwhile", "about", about, "error", err)
+		log.Warn("cutover: operation failed; routing is unchanged", "about", about, "error", err)
 	}
 }
 
 func (t *troubles) over(log *slog.Logger, about string) {
 	if t.Over(about) {
-		log.Info("cutover: working again", "about", about)
+		log.Info("cutover: operation recovered", "about", about)
 	}
 }

@@ -216,7 +216,7 @@ func (s *state) Fleet(ctx context.Context) ([]Beat, error) {
 	for _, raw := range all {
 		var b Beat
 		if err := json.Unmarshal(raw.Bytes, &b); err != nil {
-			b = Beat{Why: "its heartbeat cannot be read: " + err.Error()} // of another version
+			b = Beat{Why: "unreadable heartbeat: " + err.Error()} // of another version
 		}
 		b.Edge, b.At = raw.Edge, raw.At
 		out = append(out, b)

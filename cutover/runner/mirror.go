@@ -74,7 +74,7 @@ func openMirror(p *storage) (*mirror, error) {
 	}
 	if err != nil {
 		_ = f.Close()
-		return nil, fmt.Errorf("%s: at byte %d: %w; move the file away, the store's journal is copied anew", m.path, whole-int64(len(text)), err)
+		return nil, fmt.Errorf("%s: at byte %d: %w; move the file aside, and the edge will copy the journal from Redis again", m.path, whole-int64(len(text)), err)
 	}
 	m.last = l.ID
 	if err := f.Truncate(whole); err != nil {
@@ -105,7 +105,7 @@ func lastLine(f io.ReaderAt, size int64) (line []byte, end int64, err error) {
 func copyJournal(ctx context.Context, s *state) error {
 	m, err := openMirror(s.storage)
 	if err != nil {
-		s.said.once(s.log, "journal's copy", err)
+		s.said.once(s.log, "journal copy", err)
 		return nil
 	}
 	defer func() { _ = m.file.Close() }()
@@ -117,9 +117,9 @@ func copyJournal(ctx context.Context, s *state) error {
 		n, err := m.more(ctx, s.opts.Chain)
 		switch {
 		case err == nil:
-			s.said.over(s.log, "journal's copy")
+			s.said.over(s.log, "journal copy")
 		case ctx.Err() == nil:
-			s.said.once(s.log, "journal's copy", err)
+			s.said.once(s.log, "journal copy", err)
 		}
 		if n < mirrorPage {
 			_ = sleep(ctx, mirrorEvery)
@@ -181,7 +181,7 @@ func (m *mirror) room(more int64) error {
 		return nil // they stay until the next time
 	}
 	if err := m.storage.prune(named); err != nil {
-		m.storage.log.Warn("lists of numbers that nothing speaks of any more could not be removed", "error", err)
+		m.storage.log.Warn("cannot remove unused number lists", "error", err)
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ func ArmEdit(c cutover.Cutover, list cutover.List) Edit {
 			next.Schedule = append(next.Schedule, c)
 			slices.SortFunc(next.Schedule, byID)
 		case was.List != c.List || maybePassed(was, now) < len(was.Turns):
-			return fmt.Errorf("cutover %s is live already; move it, or cancel it first", c.ID)
+			return fmt.Errorf("cutover %s is already active; move it, or cancel it first", c.ID)
 		default:
 			was.Turns = append(slices.Clone(was.Turns), c.Turns...)
 		}
@@ -70,7 +70,7 @@ func ArmEdit(c cutover.Cutover, list cutover.List) Edit {
 func TurnEdit(what string, id cutover.ID, to routing.RoutingAuthority, at time.Time) Edit {
 	return liveEdit(what, id, func(c *cutover.Cutover, now time.Time) error {
 		if c.Turns = c.Turns[:maybePassed(c, now)]; c.Final() == to {
-			return fmt.Errorf("cutover %s: %s holds the numbers already", id, to)
+			return fmt.Errorf("cutover %s: the numbers are already routed to %s", id, to)
 		}
 		c.Turns = append(c.Turns, routing.Turn{At: at, Authority: to})
 		return nil
@@ -82,7 +82,7 @@ func CancelEdit(id cutover.ID) Edit {
 	return liveEdit("cancel", id, func(c *cutover.Cutover, now time.Time) error {
 		passed := maybePassed(c, now)
 		if passed == len(c.Turns) {
-			return fmt.Errorf("cutover %s has no step ahead; to take back one that has happened, roll it back", id)
+			return fmt.Errorf("cutover %s has no upcoming flip to cancel; to undo a flip, roll it back", id)
 		}
 		c.Turns = c.Turns[:passed]
 		return nil
@@ -94,7 +94,7 @@ func SettleEdit(ids ...cutover.ID) Edit {
 	return Edit{note: "settle", apply: func(next *cutover.Revision, _ time.Time) error {
 		live := len(next.Schedule)
 		if next.Schedule = slices.DeleteFunc(next.Schedule, func(c cutover.Cutover) bool { return slices.Contains(ids, c.ID) }); len(next.Schedule) == live {
-			return fmt.Errorf("none of the cutovers %v is live", ids)
+			return fmt.Errorf("none of these cutovers is active: %v", ids)
 		}
 		return nil
 	}}
@@ -105,7 +105,7 @@ func liveEdit(what string, id cutover.ID, edit func(*cutover.Cutover, time.Time)
 	return Edit{note: what + " " + string(id), apply: func(next *cutover.Revision, now time.Time) error {
 		c := next.Cutover(id)
 		if c == nil {
-			return fmt.Errorf("there is no live cutover %s; cutoverctl cutovers lists them", id)
+			return fmt.Errorf("cutover %s is not active; to list cutovers: cutoverctl cutovers", id)
 		}
 		c.Turns = slices.Clone(c.Turns)
 		return edit(c, now)
@@ -173,7 +173,7 @@ func (o *operations) Begin(ctx context.Context, who string) error {
 		err = nil
 	}
 	if err == nil {
-		o.log.Info("cutover: a chain begins by an operator's word", "who", who, "generation", g.String())
+		o.log.Info("cutover: Redis initialized by an operator", "who", who, "generation", g.String())
 		o.poke()
 	}
 	return err

@@ -43,9 +43,9 @@ type Silent struct {
 }
 
 func (s Silent) String() string {
-	last := "never heard of"
+	last := "never seen"
 	if !s.Last.IsZero() {
-		last = "last heard of at " + s.Last.UTC().Format(time.RFC3339)
+		last = "last seen " + s.Last.UTC().Format(time.RFC3339)
 	}
 	if s.Why != "" {
 		last += ", " + s.Why
@@ -54,9 +54,9 @@ func (s Silent) String() string {
 }
 
 func (e *NotAcceptedError) Error() string {
-	text := "the change was not accepted and the old timeline stands: " + e.Why
+	text := "the change was not accepted, and routing is unchanged: " + e.Why
 	if len(e.Silent) > 0 {
-		text += fmt.Sprintf("; no word from %v: start it, or, when it is really stopped: %s", e.Silent, e.Silent[0].Edge.OffCommand())
+		text += fmt.Sprintf("; no response from %v. Start it, or if it is permanently stopped: %s", e.Silent, e.Silent[0].Edge.OffCommand())
 	}
 	return text
 }
@@ -68,7 +68,7 @@ type UnconfirmedError struct {
 }
 
 func (e *UnconfirmedError) Error() string {
-	return fmt.Sprintf("what became of revision %s is not confirmed: %v; see cutoverctl store. Until then the numbers it concerns are answered by the old timeline where both agree, and not at all where they differ", e.ID, e.Err)
+	return fmt.Sprintf("the outcome of change %s is not confirmed: %v. Until it is, calls that the change would reroute are rejected. Check: cutoverctl store status", e.ID, e.Err)
 }
 
 func (e *UnconfirmedError) Unwrap() error { return e.Err }
@@ -120,7 +120,7 @@ func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note
 	case p.turn <- struct{}{}:
 		defer func() { <-p.turn }()
 	case <-ctx.Done():
-		return asked, made, errors.New("timed out behind earlier changes that are still waiting for the fleet; see cutoverctl store")
+		return asked, made, errors.New("timed out behind earlier changes that are still waiting for the fleet; check: cutoverctl store status")
 	}
 	for {
 		s, err := p.ready(ctx)
@@ -155,13 +155,13 @@ func (p *proposer) ready(ctx context.Context) (ledger.Status, error) {
 		switch {
 		case err != nil:
 		case s.Empty:
-			err = errors.New("the store has no chain; if there never was one: cutoverctl store init --reason \"the first start\"")
+			err = errors.New("Redis is not initialized. For a new installation: cutoverctl store init --reason \"the first start\"")
 		case !s.Recovered:
-			err = fmt.Errorf("the store is not recovered, nothing can be decided: %w", s.Blocked)
+			err = fmt.Errorf("cannot make changes until Redis has recovered: %w", s.Blocked)
 		case s.Pending != nil:
 			err = &ledger.PendingError{Pending: s.Pending.ID, Proposer: s.Proposer, Deadline: s.Deadline, Waiting: s.Waiting}
 		case s.Committed == nil:
-			err = errors.New("no edge has joined the fleet yet: start one, and wait until it is ready")
+			err = errors.New("no edge has joined the fleet yet; start one and wait until it is ready")
 		default:
 			return s, nil
 		}
@@ -195,7 +195,7 @@ func (p *proposer) outcome(ctx context.Context, asked ledger.Proposal, made ledg
 		case s.Committed.ID == id:
 			return p.confirmed(ctx, made, s.Off)
 		case s.Committed.Number == made.Revision.Number:
-			return nil, &NotAcceptedError{ID: id, Why: fmt.Sprintf("revision %d is another one, %s", s.Committed.Number, s.Committed.ID)}
+			return nil, &NotAcceptedError{ID: id, Why: fmt.Sprintf("another change was committed first (revision %d, %s)", s.Committed.Number, s.Committed.ID)}
 		default:
 			switch overtaken, err := p.overtaken(made.Revision, &s); {
 			case err != nil:
@@ -219,12 +219,12 @@ func (p *proposer) overtaken(rev *cutover.Revision, s *ledger.Status) (bool, err
 	case was == rev.ID, s.Recovered && slices.Contains(s.Passed, rev.ID):
 		return true, nil
 	case was != "":
-		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("the store lost it with its last writes, and revision %d is another one, %s", rev.Number, was)}
+		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("Redis lost it with its most recent writes, and another change was committed instead (revision %d, %s)", rev.Number, was)}
 	}
 	// Other edges may have seen it, and no store need remember: this one is not told
 	// more by waiting once it knows the revision in force.
 	if own := p.Pair().Committed; own != nil && own.Number >= s.Committed.Number {
-		return false, &UnconfirmedError{rev.ID, fmt.Errorf("the fleet is at revision %d, and neither the store nor this edge knows what revision %d was", s.Committed.Number, rev.Number)}
+		return false, &UnconfirmedError{rev.ID, fmt.Errorf("the fleet is at revision %d, and neither Redis nor this edge has a record of revision %d", s.Committed.Number, rev.Number)}
 	}
 	return false, nil
 }
@@ -252,7 +252,7 @@ func (p *proposer) confirmed(ctx context.Context, made ledger.Proposed, off []cu
 			return c, nil
 		}
 		if err := sleep(ctx, busy); err != nil {
-			return c, &UnconfirmedError{made.Revision.ID, fmt.Errorf("it is committed, and %v have not said that it is in their journals", c.Missing)}
+			return c, &UnconfirmedError{made.Revision.ID, fmt.Errorf("it is committed, but these edges have not confirmed saving it: %v", c.Missing)}
 		}
 	}
 }

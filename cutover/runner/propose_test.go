@@ -62,7 +62,7 @@ func TestWhatOthersCameAfterIsAskedFor(t *testing.T) {
 		t.Errorf("in force, and others since: %v", err)
 	}
 	var no *NotAcceptedError
-	if err := outcome(lost); !errors.As(err, &no) || !strings.Contains(err.Error(), "lost it with its last writes") {
+	if err := outcome(lost); !errors.As(err, &no) || !strings.Contains(err.Error(), "lost it with its most recent writes") {
 		t.Errorf("lost, and another has its number: %v", err)
 	}
 	// The edge has seen nothing of it, as after a restart.
@@ -73,7 +73,7 @@ func TestWhatOthersCameAfterIsAskedFor(t *testing.T) {
 		t.Errorf("in force, as the store remembers: %v", err)
 	}
 	var unknown *UnconfirmedError
-	if err := outcome(lost); !errors.As(err, &unknown) || !strings.Contains(err.Error(), "neither the store nor this edge knows") {
+	if err := outcome(lost); !errors.As(err, &unknown) || !strings.Contains(err.Error(), "neither Redis nor this edge has a record") {
 		t.Errorf("nobody knows: %v", err)
 	}
 }

@@ -92,27 +92,27 @@ func (s *state) Serves() (bool, string) {
 func (s *state) serves() (bool, string) {
 	switch {
 	case !s.asked.Load():
-		return false, "the store is being asked whether this edge was declared off meanwhile"
+		return false, "checking in Redis whether this edge was declared off"
 	case s.serving.Load():
 		return true, ""
 	}
 	v := s.View()
 	switch {
 	case v.Read.IsZero() && v.Err != nil:
-		return false, "no revision with this edge is journaled here, and the store does not answer: " + v.Err.Error()
+		return false, "this edge has not joined the fleet, and Redis is not responding: " + v.Err.Error()
 	case v.Read.IsZero():
-		return false, "the store has not been read yet"
+		return false, "waiting for the first read from Redis"
 	case v.Empty, v.Recovered && v.Committed == nil && v.Pending == nil:
-		return false, "the store has no chain; if there never was one: cutoverctl store init --reason \"the first start\"; if it was lost and there is a backup: cutoverctl restore FILE"
+		return false, "Redis is not initialized. For a new installation: cutoverctl store init --reason \"the first start\"; to restore a backup: cutoverctl restore FILE"
 	}
 	if name, ok := s.replaces(&v); ok {
-		return false, fmt.Sprintf("the fleet counts on %s with another data folder than this one; if that is lost, and nothing else runs as %s: cutoverctl edges replace %s", name, name, name)
+		return false, fmt.Sprintf("%s is registered with a different data directory. If that directory is lost and no other process runs as %s: cutoverctl edges replace %s", name, name, name)
 	}
 	if !v.Recovered {
-		return false, "the store is not recovered: " + v.Blocked.Error()
+		return false, "Redis has not recovered: " + v.Blocked.Error()
 	}
 	if v.Pending != nil && len(v.Waiting) > 0 {
-		return false, fmt.Sprintf("revision %d waits for %s: start it, or, when it is really stopped: %s", v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
+		return false, fmt.Sprintf("revision %d is waiting for %s. Start it, or if it is permanently stopped: %s", v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
 	}
 	return false, "this edge has not joined the fleet yet"
 }

@@ -70,7 +70,7 @@ func (p *storage) open() error {
 		if err == nil {
 			p.path, p.hasDeltas, p.compacted = found.Path, dec.sawDelta, journal.Stats{}
 			if found.Torn > 0 {
-				p.log.Warn("the cutover journal ended in an unfinished entry, which a crash left and nobody was told of; it is cut off",
+				p.log.Warn("discarded an incomplete, unacknowledged entry at the end of the cutover journal",
 					"path", found.Path, "bytes", found.Torn)
 			}
 			return nil
@@ -89,7 +89,7 @@ func (p *storage) open() error {
 // aside renames the journal and says why.
 func (p *storage) aside(why error) error {
 	to := p.path + "." + time.Now().UTC().Format("20060102T150405.000") + ".aside"
-	p.log.Error("the cutover journal is set aside: this edge comes back under a new identity, and the old one has to be declared off",
+	p.log.Error("cutover journal moved aside; rejoining with a new identity, so declare the old one off",
 		"path", p.path, "kept_as", to, "error", why)
 	if p.Journal != nil {
 		if err := p.Journal.Close(); err != nil {
@@ -119,7 +119,7 @@ func (p *storage) keep(e cutover.Entry, before cutover.Edge) error {
 		return err
 	}
 	if p.Journal == nil {
-		return errors.New("there is no journal: a new one could not be made")
+		return errors.New("this edge has no cutover journal, and could not create one")
 	}
 	began := time.Now()
 	err = p.Append(text)

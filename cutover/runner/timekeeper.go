@@ -17,10 +17,10 @@ type timekeeper struct {
 }
 
 var (
-	errZombie = errors.New("the store is of a generation that this edge has left behind")
+	errZombie = errors.New("Redis is out of date: this edge has seen a newer generation")
 	// A server that has just taken over may have another clock. Whether store time goes on
 	// by it is decided when a generation begins.
-	errNotBegun = errors.New("the store has changed, and no generation has begun in it yet")
+	errNotBegun = errors.New("Redis was restarted or replaced, and recovery has not started yet")
 )
 
 // ReadClock is clock.Store.
@@ -78,6 +78,6 @@ func (s *state) keepTime(ctx context.Context, err error) {
 	case err != nil:
 		s.said.once(s.log, "clock", err)
 	default:
-		s.log.Error("cutover: the clock of the Redis host shows another time than before, and this machine's synchronised clock does not confirm it: cutovers go on by the time that was known", "by", wrong.By, "generation", g.String())
+		s.log.Error("cutover: the Redis host's clock jumped and the local synchronized clock disagrees; keeping the previous time", "by", wrong.By, "generation", g.String())
 	}
 }

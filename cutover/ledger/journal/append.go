@@ -14,7 +14,7 @@ import (
 // *DoubtError; the caller stays where it was.
 func (j *Journal) Append(entry []byte) error {
 	if len(entry) > MaxEntry {
-		return fmt.Errorf("cutover journal: entry of %d bytes is too long; at most %d", len(entry), MaxEntry)
+		return fmt.Errorf("cutover journal: the entry is %d bytes long; the limit is %d", len(entry), MaxEntry)
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -42,7 +42,7 @@ type DoubtError struct {
 }
 
 func (e *DoubtError) Error() string {
-	return fmt.Sprintf("%s: whether the last entry is on the disk is not known (%v); the journal must be written anew before it takes another", e.Path, e.Err)
+	return fmt.Sprintf("%s: the last entry may not have reached the disk (%v); the journal must be rewritten before the next entry", e.Path, e.Err)
 }
 
 func (e *DoubtError) Unwrap() error { return e.Err }
@@ -104,7 +104,7 @@ func (j *Journal) rewrite(entries [][]byte) error {
 	number := j.next
 	for _, e := range entries {
 		if len(e) > MaxEntry {
-			return fmt.Errorf("entry of %d bytes is too long; at most %d", len(e), MaxEntry)
+			return fmt.Errorf("the entry is %d bytes long; the limit is %d", len(e), MaxEntry)
 		}
 		text = appendEntry(text, j.nonce, number, e)
 		number++
@@ -136,7 +136,7 @@ func (j *Journal) rewrite(entries [][]byte) error {
 // full says what to do when there is no room.
 func full(path string, err error) error {
 	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) {
-		return fmt.Errorf("%s: the disk is full: %w; make room: until then this edge agrees to no revision", path, err)
+		return fmt.Errorf("%s: the disk is full: %w; this edge rejects all cutover changes until you free some space", path, err)
 	}
 	return fmt.Errorf("%s: %w", path, err)
 }

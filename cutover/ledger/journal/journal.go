@@ -53,7 +53,7 @@ type CorruptError struct {
 }
 
 func (e *CorruptError) Error() string {
-	return fmt.Sprintf("%s: at byte %d: %s; move the file away: the edge then joins as a new identity, and the old one must be declared off", e.Path, e.Offset, e.Problem)
+	return fmt.Sprintf("%s is corrupt at byte %d: %s. Move the file aside so that the edge rejoins with a new identity, then declare the old identity off", e.Path, e.Offset, e.Problem)
 }
 
 var errClosed = errors.New("journal is closed")
@@ -105,7 +105,7 @@ func (j *Journal) open(replay func([]byte) error) (Found, error) {
 			return found, err
 		}
 		if size > 0 {
-			return found, &CorruptError{j.path(), 0, fmt.Sprintf("it has %d bytes, less than the head of a journal", size)}
+			return found, &CorruptError{j.path(), 0, fmt.Sprintf("the file has only %d bytes, less than a journal header", size)}
 		}
 		found.New = true
 		j.nonce, j.next = rand.Text(), 1
@@ -122,7 +122,7 @@ func (j *Journal) replay(size int64, found *Found, replay func([]byte) error) er
 	}
 	nonce, ok := readHead(head)
 	if !ok {
-		return &CorruptError{j.path(), 0, "it is no journal of this program, or its head was changed"}
+		return &CorruptError{j.path(), 0, "not a sipedge journal, or its header was modified"}
 	}
 	j.nonce = nonce
 	r := reader{file: j.file, at: headSize, end: size}
@@ -136,7 +136,7 @@ func (j *Journal) replay(size int64, found *Found, replay func([]byte) error) er
 			return j.tail(&r, found)
 		}
 		if found.Entries > 0 && number != j.next {
-			return &CorruptError{j.path(), r.at, fmt.Sprintf("entry %d follows where %d belongs: entries were removed or doubled", number, j.next)}
+			return &CorruptError{j.path(), r.at, fmt.Sprintf("found entry %d instead of %d: entries were removed or duplicated", number, j.next)}
 		}
 		if err := replay(append([]byte(nil), text...)); err != nil {
 			return fmt.Errorf("%s: entry %d: %w", j.path(), number, err)
@@ -160,11 +160,11 @@ func (j *Journal) tail(r *reader, found *Found) error {
 	}
 	for from := 1; from < len(rest); from++ {
 		if _, _, n := cutEntry(rest[from:], j.nonce); n > 0 {
-			return &CorruptError{j.path(), r.at, "an entry fails its checksum, and others follow it"}
+			return &CorruptError{j.path(), r.at, "checksum mismatch in an entry that is not the last"}
 		}
 	}
 	if !torn(rest, r.at, j.nonce) {
-		return &CorruptError{j.path(), r.at, "the last entry is all there and fails its checksum: it was changed, not torn"}
+		return &CorruptError{j.path(), r.at, "checksum mismatch in the last entry, which is complete and so was modified"}
 	}
 	if err := j.file.Truncate(r.at); err != nil {
 		return err

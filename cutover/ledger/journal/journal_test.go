@@ -177,7 +177,7 @@ func TestFullDiskIsRefusedHonestly(t *testing.T) {
 	add(t, j, "one")
 	for room := int64(0); room < entryHead+3; room++ {
 		d.room = room
-		if err := j.Append([]byte("two")); !errors.Is(err, unix.ENOSPC) || !strings.Contains(err.Error(), "make room") {
+		if err := j.Append([]byte("two")); !errors.Is(err, unix.ENOSPC) || !strings.Contains(err.Error(), "free some space") {
 			t.Fatalf("%d bytes left: %v", room, err)
 		}
 		d.room = -1

@@ -38,7 +38,7 @@ func (l *Lists) path(id cutover.ListID) string { return filepath.Join(l.dir, str
 func (l *Lists) Put(list cutover.List) error {
 	id := list.ID()
 	if !isAddress(string(id)) {
-		return fmt.Errorf("lists: %.70q is no list", id)
+		return fmt.Errorf("lists: invalid list ID %.70q", id)
 	}
 	if _, err := l.Get(id); err == nil {
 		return nil
@@ -52,14 +52,14 @@ func (l *Lists) Put(list cutover.List) error {
 // Get reads a list and checks its content against its name.
 func (l *Lists) Get(id cutover.ListID) (cutover.List, error) {
 	if !isAddress(string(id)) {
-		return cutover.List{}, fmt.Errorf("lists: %.70q is no list", id)
+		return cutover.List{}, fmt.Errorf("lists: invalid list ID %.70q", id)
 	}
 	text, err := atomicfile.Read(l.files, l.path(id))
 	if err != nil {
 		return cutover.List{}, fmt.Errorf("lists: %w", err)
 	}
 	if text == nil {
-		return cutover.List{}, fmt.Errorf("lists: %.12s is not on this disk", id)
+		return cutover.List{}, fmt.Errorf("lists: %.12s not found on disk", id)
 	}
 	list, err := cutover.DecodeList(id, text)
 	if err != nil {

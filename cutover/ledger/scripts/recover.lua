@@ -19,14 +19,14 @@ journal('recovered', {'base', base, 'was', get('committed'), 'reported', lines(c
 for _, over in ipairs(cjson.decode(ARGV[9])) do
   local edge, stopped = over[1], over[2]
   if not is_off(edge) then
-    journal('declared_off', {'edge', edge, 'who', edge, 'reason', 'its own journal', 'stopped_at', stopped})
+    journal('declared_off', {'edge', edge, 'who', edge, 'reason', 'the edge reported that it left the fleet', 'stopped_at', stopped})
     call('HSET', K.off, edge, stopped .. ' ' .. whole(now) .. ' ' .. edge)
   end
 end
 count('off')
 for _, a in ipairs(cjson.decode(ARGV[8])) do
   if call('HEXISTS', K.aborted, a[1]) == 0 then
-    journal('aborted', {'revision', a[1], 'who', '', 'because', 'recovery', 'reason', 'not everybody had it prepared'})
+    journal('aborted', {'revision', a[1], 'who', '', 'because', 'recovery', 'reason', 'not every edge had prepared it'})
     mark_aborted(a[1], a[2], 'recovery')
   end
 end

@@ -20,7 +20,7 @@ if recovered then
   local behind = meta and prepared ~= '' and tonumber(ARGV[7]) <= tonumber(meta.number) and has(meta.members, edge)
   if prepared ~= '' and prepared ~= get('committed') and prepared ~= get('pending') and not is_off(edge) and not behind
       and call('HEXISTS', K.aborted, prepared) == 0 then
-    journal('aborted', {'revision', prepared, 'who', edge, 'because', 'report', 'reason', 'left behind'})
+    journal('aborted', {'revision', prepared, 'who', edge, 'because', 'report', 'reason', 'superseded during recovery'})
     mark_aborted(prepared, ARGV[7], 'left behind')
     save()
   end
