@@ -78,7 +78,7 @@ func (i Inside) Mount(prefix string, h http.Handler) {
 			i.server.refuse(w.(*begun), r, NewProblem(http.StatusTooManyRequests, "too_many_requests", "this host asks too often; wait as long as Retry-After says").RetryAfter(wait))
 			return
 		}
-		r.Body = http.MaxBytesReader(w, r.Body, maxBody)
+		r.Body = http.MaxBytesReader(w, r.Body, maxPlan) // h may accept spreadsheets
 		h.ServeHTTP(w, r)
 	})
 	// A browser that was given only host and port is shown the way. Programs get the
