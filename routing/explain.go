@@ -40,10 +40,10 @@ func (t *trace) call(c *Call, at Interval) {
 		s += ", forced to " + c.Forced.String() + " by a trusted test trunk"
 	}
 	if c.PSAP {
-		s += ", emergency call-back"
+		s += ", emergency callback"
 	}
 	if c.Looped {
-		s += ", our own legacy leg coming back"
+		s += ", looped back from the legacy side"
 	}
 	t.say("call", "%s", s)
 }
@@ -53,11 +53,11 @@ func (t *trace) number(b Brief, known bool) {
 		return
 	}
 	if !known {
-		t.say("number", "not in the table")
+		t.say("number", "not in the number table")
 		return
 	}
 	n := b.Number()
-	t.say("number", "known: routing_authority=%s porting_state=%s customer_assignment=%s revision=%d", n.RoutingAuthority,
+	t.say("number", "found: routing_authority=%s porting_state=%s customer_assignment=%s revision=%d", n.RoutingAuthority,
 		orElse(n.PortingState.String(), "-"), orElse(string(n.CustomerAssignment), "-"), n.Revision)
 }
 
@@ -66,7 +66,7 @@ func (t *trace) stale(stale bool) {
 		return
 	}
 	if stale {
-		t.say("table", "too old to say that there is no such number")
+		t.say("table", "too stale to confirm that the number does not exist")
 		return
 	}
 	t.say("table", "fresh")
@@ -81,11 +81,11 @@ func (t *trace) override(o *Override, kind OverrideKind, sure bool) {
 	case o.Kind == OverrideNone:
 		t.say("override", "none")
 	case !sure:
-		t.say("override", "%s, but the clock straddles an edge of %s", kind, o.span())
+		t.say("override", "%s, but the start or end of %s is within the clock error", kind, o.span())
 	case kind == OverrideNone:
-		t.say("override", "%s not in force, only in %s", o.Kind, o.span())
+		t.say("override", "%s is not active; it applies during %s", o.Kind, o.span())
 	default:
-		t.say("override", "%s by %s (%s) in %s", kind, o.Author, o.Reason, o.span())
+		t.say("override", "%s by %s (%s) during %s", kind, o.Author, o.Reason, o.span())
 	}
 }
 
@@ -95,7 +95,7 @@ func (o *Override) span() string {
 
 func (t *trace) psap() {
 	if t != nil {
-		t.say("psap", "an emergency call-back passes the block")
+		t.say("psap", "an emergency callback bypasses the block")
 	}
 }
 
@@ -107,7 +107,7 @@ func (t *trace) timeline(line *Timeline, at Interval, authority RoutingAuthority
 		t.say("timeline", "revision %d: %s; now %s", line.revision, line, authority)
 		return
 	}
-	t.say("timeline", "revision %d: %s; a step lies inside the clock's error of %s", line.revision, line, at.Width()/2)
+	t.say("timeline", "revision %d: %s; a flip is within the clock error of %s", line.revision, line, at.Width()/2)
 }
 
 // String is the whole timeline: "legacy until 2026-03-01T10:00:00Z then speakops".
@@ -124,21 +124,21 @@ func (t *trace) prepared(s Schedule, disputed bool) {
 	if t == nil || !s.Open {
 		return
 	}
-	line := "the record holds"
+	line := "the number record applies"
 	if s.Prepared != nil {
 		t.edgesOf(s.Prepared)
 		line = fmt.Sprintf("revision %d: %s", s.Prepared.revision, s.Prepared)
 	}
 	if disputed {
-		t.say("prepared", "%s; whether that holds is not known here, and it would answer otherwise", line)
+		t.say("prepared", "%s; this edge does not know yet whether that change was committed, and it would route this call differently", line)
 		return
 	}
-	t.say("prepared", "%s; whether that holds is not known here, and it would answer the same now", line)
+	t.say("prepared", "%s; this edge does not know yet whether that change was committed, but it would not affect this call", line)
 }
 
 func (t *trace) record(holder RoutingAuthority, because Because) {
 	if t != nil {
-		t.say("record", "holder %s (%s)", holder, because)
+		t.say("record", "held by %s (%s)", holder, because)
 	}
 }
 
@@ -148,14 +148,14 @@ func (t *trace) chain(c *Call, back bool) {
 	if t == nil {
 		return
 	}
-	verdict := "the network has brought it back to us"
+	verdict := "a loop, because the network is routing the call back to this edge"
 	switch {
 	case c.Rang:
-		verdict = "no loop, for the number has rung at legacy since the first"
+		verdict = "not a loop, because the number has rung on the legacy side since the first call"
 	case !back:
-		verdict = "no loop, for nothing brings calls to this number back to us yet"
+		verdict = "not a loop, because the network does not route this number to the edge yet"
 	}
-	t.say("loop_guard", "%d calls of this caller wait for a first ring, one begun after the other: %s", c.Depth, verdict)
+	t.say("loop_guard", "%d consecutive calls from this caller have not started ringing: %s", c.Depth, verdict)
 }
 
 func (t *trace) loop(b Brief) {
@@ -164,19 +164,19 @@ func (t *trace) loop(b Brief) {
 	}
 	n := b.Number()
 	if n.CustomerAssignment == "" {
-		t.say("loop_guard", "would go to legacy again, and no customer is assigned to take it")
+		t.say("loop_guard", "would loop to legacy again, and the number has no customer_assignment for routing to speakops")
 		return
 	}
-	t.say("loop_guard", "would go to legacy again; customer %s takes it at speakops", n.CustomerAssignment)
+	t.say("loop_guard", "would loop to legacy again; routing to customer %s on speakops instead", n.CustomerAssignment)
 }
 
 func (t *trace) route(id RouteID, a RoutingAuthority, r *Route, why Because) {
 	if t == nil {
 		return
 	}
-	name := orElse(string(id), "default of "+a.String())
+	name := orElse(string(id), "default for "+a.String())
 	if why != "" {
-		t.say("route", "%s cannot be taken: %s", name, why)
+		t.say("route", "%s cannot be used: %s", name, why)
 		return
 	}
 	t.say("route", "%s is %s", name, r.ID)
@@ -197,7 +197,7 @@ func (t *trace) rescue(d *Decision, word Because) {
 		return
 	}
 	if d.Rescue == nil {
-		t.say("rescue", "%s would be allowed, but the other side has no passable route", word)
+		t.say("rescue", "%s is allowed, but the other side has no usable route", word)
 		return
 	}
 	t.say("rescue", "%s if %s fails: %s", word, d.Route.ID, d.Rescue.ID)

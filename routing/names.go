@@ -8,7 +8,7 @@ import (
 
 // ErrSpreadsheet says that a cell holds the error of a formula, or the signs that
 // stand for a column that is too narrow, and no name.
-var ErrSpreadsheet = errors.New("an error of a spreadsheet, not a name")
+var ErrSpreadsheet = errors.New("a spreadsheet error value, not a name")
 
 // ParseName reads the name of a provider, a carrier or a customer as people write
 // it in lists: blanks around it do not belong to it, and NULL, N/A or a dash mean

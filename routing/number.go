@@ -8,6 +8,7 @@ package routing
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/routing/e164"
@@ -86,17 +87,24 @@ func (o *Override) During(at Interval) (kind OverrideKind, edge time.Time, sure 
 // Check says what keeps an override from being one: no reason, no author, no
 // expiry, or one that is not after its beginning.
 func (o *Override) Check() error {
-	switch {
-	case o.Kind == OverrideNone:
+	if o.Kind == OverrideNone {
 		return nil
-	case o.Reason == "":
-		return fmt.Errorf("override %s: reason is missing; say why", o.Kind)
-	case o.Author == "":
-		return fmt.Errorf("override %s: author is missing; say who", o.Kind)
-	case o.Until.IsZero():
-		return fmt.Errorf("override %s: until is missing; an override must expire", o.Kind)
+	}
+	var missing []string
+	if o.Reason == "" {
+		missing = append(missing, "reason")
+	}
+	if o.Author == "" {
+		missing = append(missing, "author")
+	}
+	if o.Until.IsZero() {
+		missing = append(missing, "expiry (until)")
+	}
+	switch {
+	case missing != nil:
+		return fmt.Errorf("%s override with no %s", o.Kind, strings.Join(missing, " or "))
 	case !o.From.Before(o.Until):
-		return fmt.Errorf("override %s: until %s is not after from %s", o.Kind,
+		return fmt.Errorf("%s override whose until (%s) is not after its from (%s)", o.Kind,
 			o.Until.UTC().Format(time.RFC3339), o.From.UTC().Format(time.RFC3339))
 	}
 	return nil

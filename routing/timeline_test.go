@@ -188,7 +188,7 @@ func TestOverrideCheck(t *testing.T) {
 	for want, spoil := range map[string]func(*Override){
 		"reason": func(o *Override) { o.Reason = "" },
 		"author": func(o *Override) { o.Author = "" },
-		"expire": func(o *Override) { o.Until = time.Time{} },
+		"expiry": func(o *Override) { o.Until = time.Time{} },
 		"after":  func(o *Override) { o.Until = o.From },
 	} {
 		o := whole

@@ -52,23 +52,23 @@ func (m Move) reason() string {
 	roads := roadsOf(m.NumberType)
 	switch {
 	case m.From >= portingStates || m.To >= portingStates:
-		return "not a state"
+		return "unknown porting state"
 	case roads == nil:
-		return "number_type is not known; set it to local, mobile or toll_free first"
+		return "number_type is not set; set it to local, mobile or toll_free first"
 	case foreign(roads, m.To):
-		return fmt.Sprintf("%s is no state of a %s number", m.To, m.NumberType)
+		return fmt.Sprintf("%s is not a valid state for a %s number", m.To, m.NumberType)
 	case foreign(roads, m.From):
-		return fmt.Sprintf("%s is no state of a %s number", m.From, m.NumberType)
+		return fmt.Sprintf("%s is not a valid state for a %s number", m.From, m.NumberType)
 	case m.From == m.To && m.To == Armed:
-		return "already armed; another FOC version needs disarming first (armed -> foc_confirmed)"
+		return "already armed; to use a new FOC version, disarm first (armed -> foc_confirmed)"
 	case m.From == m.To:
-		return "already there"
+		return "already in that state"
 	case !leads(roads, m.From, m.To):
 		return wrongWay(roads, m.From, m.To)
 	case m.To == Armed && m.FOC == "":
-		return "arming needs the version of the firm order commitment the cutover rests on"
+		return "arming requires the FOC version that the cutover is based on"
 	case m.From == CancelPending && m.To != Cancelled && m.Previous != NoPort && m.To != m.Previous:
-		return fmt.Sprintf("a withdrawn cancellation goes back to where it was asked, %s", m.Previous)
+		return fmt.Sprintf("withdrawing a cancellation must return to the previous state, %s", m.Previous)
 	}
 	return ""
 }
@@ -78,15 +78,15 @@ func wrongWay(roads *roads, from, to PortingState) string {
 	after := from.ComesToUs()
 	switch {
 	case to == NoPort:
-		return "a port on record is not forgotten; it ends settled, cancelled, or gone back"
+		return "the porting state cannot be cleared; a port ends by settling, canceling or snapping back"
 	case roads[from] == nil || len(roads[from]) == 1 && roads[from][0] == Draft:
-		return "this port is over; another one begins with draft"
+		return "this port has ended; a new port starts in draft"
 	case after && (to == Cancelled || to == CancelPending) && leads(roads, from, SnapbackPending):
-		return "there is no cancelling after activation; going back is a port of its own (snapback_pending)"
+		return "a port cannot be canceled after activation; reversing it requires a snapback (snapback_pending)"
 	case after && (to == Cancelled || to == CancelPending) && leads(roads, from, ROCReversed):
-		return "there is no cancelling after activation; going back is a change of the responsible organisation (roc_reversed)"
+		return "a port cannot be canceled after activation; reversing it requires a RespOrg change (roc_reversed)"
 	case from == Settled && to == Armed:
-		return "a settled number is not armed again; another port begins elsewhere"
+		return "a settled number cannot be armed again; start a new port"
 	case from == Armed && (to == Ported || to == PartiallyActive || to == Settled):
 		return "activation cannot be skipped (armed -> activating)"
 	}
@@ -94,7 +94,7 @@ func wrongWay(roads *roads, from, to PortingState) string {
 	for i, s := range roads[from] {
 		names[i] = s.String()
 	}
-	return "what may follow is " + strings.Join(names, ", ")
+	return "valid next states are " + strings.Join(names, ", ")
 }
 
 type roads [portingStates][]PortingState

@@ -84,23 +84,23 @@ func TestRefusalsSayWhatWouldBeRight(t *testing.T) {
 		move Move
 		want string
 	}{
-		{Move{Local, FOCConfirmed, Armed, "", NoPort}, "firm order commitment"},
-		{Move{Local, CancelPending, Armed, "", Armed}, "firm order commitment"},
-		{Move{Local, Cancelled, Activating, "v1", NoPort}, "begins with draft"},
+		{Move{Local, FOCConfirmed, Armed, "", NoPort}, "requires the FOC version"},
+		{Move{Local, CancelPending, Armed, "", Armed}, "requires the FOC version"},
+		{Move{Local, Cancelled, Activating, "v1", NoPort}, "starts in draft"},
 		{Move{Local, Ported, Cancelled, "v1", NoPort}, "snapback_pending"},
 		{Move{Local, Activating, CancelPending, "v1", NoPort}, "snapback_pending"},
 		{Move{TollFree, CPRActive, CancelPending, "", NoPort}, "roc_reversed"},
-		{Move{Local, Settled, Armed, "v1", NoPort}, "not armed again"},
+		{Move{Local, Settled, Armed, "v1", NoPort}, "cannot be armed again"},
 		{Move{Local, Armed, Armed, "v2", NoPort}, "disarming"},
 		{Move{Local, Armed, Ported, "v1", NoPort}, "activation cannot be skipped"},
-		{Move{Local, Draft, Released, "", NoPort}, "no state of a local number"},
-		{Move{TollFree, Released, Armed, "v1", NoPort}, "no state of a toll_free number"},
-		{Move{NumberTypeUnknown, Draft, Validating, "", NoPort}, "number_type is not known"},
-		{Move{Local, CancelPending, Draft, "v1", Submitted}, "goes back to where it was asked, submitted"},
-		{Move{Local, Draft, NoPort, "", NoPort}, "not forgotten"},
-		{Move{Local, Draft, Draft, "", NoPort}, "already there"},
+		{Move{Local, Draft, Released, "", NoPort}, "not a valid state for a local number"},
+		{Move{TollFree, Released, Armed, "v1", NoPort}, "not a valid state for a toll_free number"},
+		{Move{NumberTypeUnknown, Draft, Validating, "", NoPort}, "number_type is not set"},
+		{Move{Local, CancelPending, Draft, "v1", Submitted}, "must return to the previous state, submitted"},
+		{Move{Local, Draft, NoPort, "", NoPort}, "cannot be cleared"},
+		{Move{Local, Draft, Draft, "", NoPort}, "already in that state"},
 		{Move{Local, Draft, Submitted, "", NoPort}, "validating, cancel_pending"},
-		{Move{Local, portingStates, Draft, "", NoPort}, "not a state"},
+		{Move{Local, portingStates, Draft, "", NoPort}, "unknown porting state"},
 	} {
 		if err := c.move.Check(); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s -> %s: %v, want it to say %q", c.move.From, c.move.To, err, c.want)

@@ -23,7 +23,7 @@ func (w *words[T]) name(x T) string {
 // would be read back by nobody.
 func (w *words[T]) append(dst []byte, x T) ([]byte, error) {
 	if int(x) >= len(w.of) {
-		return dst, fmt.Errorf("%s %d has no spelling", w.what, uint8(x))
+		return dst, fmt.Errorf("invalid %s value %d", w.what, uint8(x))
 	}
 	return append(dst, w.of[x]...), nil
 }

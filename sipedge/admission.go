@@ -115,7 +115,7 @@ func (p *places) leave(e *Edge, t *trunk) {
 // through a trunk; a call that was refused without a decision has no id.
 func (a *alerts) emergency(t *trunk, id callID, source netip.AddrPort) {
 	attrs := []slog.Attr{slog.String(observe.KeyTrunk, string(t.id)), slog.String(observe.KeySource, source.String())}
-	const text = "emergency number dialled through a trunk: refused, it is never routed by table"
+	const text = "emergency number dialed on a trunk; call refused"
 	if id != (callID{}) {
 		a.edge.log.LogAttrs(context.Background(), slog.LevelError, text, append(attrs, slog.String(observe.KeyCall, id.String()))...)
 		return

@@ -56,7 +56,7 @@ func (e *Edge) readopt(list []records.Dialog) {
 		s.mu.Unlock()
 	}
 	if len(list) > 0 {
-		e.log.Info("dialogs of the last run taken over", "dialogs", len(list))
+		e.log.Info("dialogs restored after restart", "dialogs", len(list))
 	}
 }
 

@@ -167,7 +167,7 @@ func (st *status) drops(yield func(reason string, n uint64)) {
 func (a *alerts) turnedAway(t *trunk, o profile.Outcome, because routing.Because) {
 	t.stats.Decided(because)
 	t.stats.Refused(o.String())
-	a.flood(string(t.id)+string(because), "call turned away",
+	a.flood(string(t.id)+string(because), "call refused before routing",
 		slog.String(observe.KeyTrunk, string(t.id)), slog.String(observe.KeyOutcome, o.String()), slog.String(observe.KeyBecause, string(because)))
 }
 
@@ -175,14 +175,14 @@ func (a *alerts) turnedAway(t *trunk, o profile.Outcome, because routing.Because
 // outbound calls.
 func (a *alerts) strangeInvite(f transport.Flow) {
 	a.meter.strange.Add(1)
-	a.flood("gateway-invite", "INVITE from a gateway that is no trunk: refused with 403; add a trunk with this source if it should be one",
+	a.flood("gateway-invite", "INVITE from a gateway refused with 403; to accept its calls, add a trunk with this source",
 		slog.String(observe.KeySource, f.Peer.String()))
 }
 
 // forged is an in-dialog request whose token is good and whose source or target is not.
 func (a *alerts) forged(f transport.Flow, m *message.Message, what string) {
 	a.meter.forged.Add(1)
-	a.flood("forged-"+what, "in-dialog request refused: its "+what+" does not belong to the dialog's side",
+	a.flood("forged-"+what, "in-dialog request refused: its "+what+" does not match the dialog",
 		slog.String(observe.KeySource, f.Peer.String()), slog.String(observe.KeyMethod, m.Method.String()), observe.Bytes("uri", m.URI))
 }
 
@@ -199,10 +199,10 @@ func (e *Edge) sent(f transport.Flow, err error) {
 // mediaPanicked is told of a packet that cost no more than itself.
 func (a *alerts) mediaPanicked(p any, stack []byte) {
 	a.edge.metrics.Panicked("media")
-	a.alarm("media panic", "panic at a media packet: that packet is lost, the edge goes on", slog.Any(observe.KeyPanic, p), slog.String(observe.KeyStack, string(stack)))
+	a.alarm("media panic", "panic while relaying media; packet dropped", slog.Any(observe.KeyPanic, p), slog.String(observe.KeyStack, string(stack)))
 }
 
 func (a *alerts) panicked(p any, stack []byte) {
 	a.edge.metrics.Panicked("shard")
-	a.edge.log.Error("panic in a call: that call is lost, the edge goes on", slog.Any(observe.KeyPanic, p), slog.String(observe.KeyStack, string(stack)))
+	a.edge.log.Error("panic while handling a call; call dropped", slog.Any(observe.KeyPanic, p), slog.String(observe.KeyStack, string(stack)))
 }

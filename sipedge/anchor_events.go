@@ -61,7 +61,7 @@ func (s *shard) noMedia(err error) (code int, reason string) {
 
 // faulty reports media that cannot be carried, in the ladder of the call too.
 func (as *anchors) faulty(a *anchor, from quality.End, err error) {
-	as.shard.ladder.note("SDP of the ", from.String(), " refused: ", err.Error())
+	as.shard.ladder.note("SDP from the ", from.String(), " refused: ", err.Error())
 	as.shard.edge.mediaRefused(a, from, err)
 }
 
@@ -71,7 +71,7 @@ func (e *Edge) mediaRefused(a *anchor, from quality.End, err error) {
 	if errors.Is(err, media.ErrNoPorts) {
 		used, resting, all := e.relay.Ports()
 		e.lastNoPorts.Store(int64(e.now()))
-		e.alerts.floods.Log(e.bgCtx, slog.LevelError, "media-ports", "media ports have run out: calls are sent elsewhere",
+		e.alerts.floods.Log(e.bgCtx, slog.LevelError, "media-ports", "out of media ports; refusing calls so that the carrier tries another edge",
 			slog.Int("used", used), slog.Int("resting", resting), slog.Int("all", all), observe.Error(err))
 		return
 	}
@@ -140,11 +140,11 @@ func (e *Edge) mediaEvent(ev media.Event) {
 	switch ev.Kind {
 	case media.OneWay:
 		a.trunk.stats.OneWay(ev.Not.String())
-		s.ladder.note("one-way audio: ", ev.Not.String(), " has not been heard for ", ev.For.String())
-		e.log.LogAttrs(e.bgCtx, slog.LevelWarn, "one-way audio: "+ev.Not.String()+" is not heard", append(attrs, slog.Duration("for", ev.For))...)
+		s.ladder.note("one-way audio: no audio from the ", ev.Not.String(), " for ", ev.For.String())
+		e.log.LogAttrs(e.bgCtx, slog.LevelWarn, "one-way audio: no audio from the "+ev.Not.String(), append(attrs, slog.Duration("for", ev.For))...)
 	case media.Heard:
-		s.ladder.note("two-way audio again: ", ev.Not.String(), " is heard after ", ev.For.String())
-		e.log.LogAttrs(e.bgCtx, slog.LevelInfo, "two-way audio again: "+ev.Not.String()+" is heard", append(attrs, slog.Duration("after", ev.For))...)
+		s.ladder.note("two-way audio restored: audio from the ", ev.Not.String(), " resumed after ", ev.For.String())
+		e.log.LogAttrs(e.bgCtx, slog.LevelInfo, "two-way audio restored: audio from the "+ev.Not.String()+" resumed", append(attrs, slog.Duration("after", ev.For))...)
 	case media.Idle:
 		s.ladder.note("no media for ", ev.For.String())
 		e.log.LogAttrs(e.bgCtx, slog.LevelWarn, "no media", append(attrs, slog.Duration("for", ev.For))...)
@@ -162,7 +162,7 @@ func (as *anchors) idle(a *anchor, now call.Instant) {
 	}
 	d := as.shard.dialogs.up[a.id]
 	if d == nil {
-		as.shard.edge.log.Warn("call without media has no record on this edge and cannot be hung up; it is released", "call", a.id.String())
+		as.shard.edge.log.Warn("call has no media and no dialog record; releasing it without BYE", "call", a.id.String())
 		a.rest()
 		return
 	}

@@ -42,7 +42,7 @@ func (as *anchors) restore(r *records.Dialog, t *trunk) *anchor {
 	defer as.shard.mu.Unlock()
 	var err error
 	if a.session, err = e.relay.Restore(a, a.caller, a.callee, r.Media); err != nil {
-		e.log.Warn("media of a dialog of the last run is lost until its next offer", "call", r.Call.String(), "error", err)
+		e.log.Warn("cannot restore media after restart; the call has no audio until its next SDP offer", "call", r.Call.String(), "error", err)
 	}
 	as.calls[a.id] = a
 	return a

@@ -78,7 +78,7 @@ func (c *callLadder) noteNext(l *leg) {
 		return
 	}
 	b := append(append(c.text[:0], "gateway "...), l.gateway.id...)
-	b = append(l.appendSays(append(b, ' ')), ": the next one"...)
+	b = append(l.appendSays(append(b, ' ')), "; failing over"...)
 	c.text = b
 	c.tape.Note(c.call, time.Duration(c.at), b)
 }

@@ -96,13 +96,13 @@ func (top *topology) doubted(f transport.Flow, e *tls.CertificateVerificationErr
 	case !verified:
 		flaw = flawOf(leaf, e.Err)
 	case t == nil:
-		flaw = "names no trunk's tls_subject"
+		flaw = "does not match any trunk's tls_subject"
 	case isFor(leaf, wants) && len(t.sources) > 0:
-		flaw = "is good, but " + f.Peer.String() + " is not among the trunk's sources"
+		flaw = "is valid, but " + f.Peer.String() + " is not in the trunk's sources"
 	default:
 		flaw = "does not name " + wants + ", the trunk's tls_subject"
 	}
-	return t, fmt.Sprintf("its certificate %s (it is for %.60q, issued by %.60q)", flaw, strings.Join(domainsIn(leaf), " "), nameOf(leaf.Issuer))
+	return t, fmt.Sprintf("the client certificate %s (issued to %.60q by %.60q)", flaw, strings.Join(domainsIn(leaf), " "), nameOf(leaf.Issuer))
 }
 
 // meant is the index of the trunk that a certificate was shown for, -1 for none: one
@@ -144,11 +144,11 @@ func flawOf(leaf *x509.Certificate, err error) string {
 	case !unknown:
 		return "is not valid: " + err.Error()
 	case bytes.Equal(leaf.RawIssuer, leaf.RawSubject):
-		return "is self-signed, and client_ca does not hold it"
+		return "is self-signed and not in client_ca"
 	case hint != "": // an authority of that name is there, and has expired or has another key
-		return "could not be verified by client_ca: " + strings.TrimSuffix(hint, ")")
+		return "could not be verified against client_ca: " + strings.TrimSuffix(hint, ")")
 	}
-	return "is of an authority that client_ca does not hold, or comes without its intermediate certificate"
+	return "was issued by a CA that is not in client_ca, or its intermediate certificate is missing"
 }
 
 // domainsIn is what a certificate calls its owner, wildcards included.

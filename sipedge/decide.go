@@ -56,14 +56,14 @@ func (inv *invite) decide(now call.Instant) call.Event {
 	d := &inv.decision
 	if d.Looped {
 		before := &inv.open.before
-		s.ladder.note("a loop: the network has brought the calls ", before[0].String(), ", ", before[1].String(), " and ", before[2].String(), " back to us")
+		s.ladder.note("loop detected: the network routed calls ", before[0].String(), ", ", before[1].String(), " and ", before[2].String(), " back to this edge")
 	}
 	switch d.Kind {
 	case routing.KindHold:
 		if !inv.hold(now) {
 			return inv.conclude(call.Event{Kind: call.Refuse})
 		}
-		s.ladder.note("hold because=", string(d.Because), ", decided anew in ", d.Wait(inv.at).String())
+		s.ladder.note("hold because=", string(d.Because), ", retrying in ", d.Wait(inv.at).String())
 		return call.Event{Kind: call.Wait, At: now + call.Instant(d.Wait(inv.at))}
 	case routing.KindRefuse:
 		return inv.conclude(call.Event{Kind: call.Refuse})
@@ -161,7 +161,7 @@ func (inv *invite) listTargets(now call.Instant) call.Event {
 	if !known && !inv.resolved {
 		inv.resolved = true
 		inv.resolve()
-		s.ladder.note("wait for the address of a gateway of route ", string(inv.route.ID))
+		s.ladder.note("waiting for a gateway address on route ", string(inv.route.ID))
 		return call.Event{Kind: call.Wait, At: now + call.Instant(1100*time.Millisecond)}
 	}
 	if len(inv.targets.list) == 0 && inv.addressRefused() {

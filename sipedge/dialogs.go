@@ -91,7 +91,7 @@ func (ds *dialogTable) establish(inv *invite, l *leg, m *message.Message, now ca
 	ds.refreshed(d, l.sent, m, now)
 	var err error
 	if ds.encoded, err = r.Append(ds.encoded[:0]); err != nil {
-		s.edge.log.Warn("dialog is not recorded", "call", inv.id.String(), "error", err)
+		s.edge.log.Warn("cannot record dialog", "call", inv.id.String(), "error", err)
 	}
 	d.record = bytes.Clone(ds.encoded)
 	if err := s.edge.keeper.Answered(r); err != nil {

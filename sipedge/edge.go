@@ -183,7 +183,7 @@ func New(p Parts) (*Edge, error) {
 		return nil, err
 	}
 	if e.relay != nil && e.relay.Unhurried() != nil {
-		e.log.Info("media packets wait their turn with the other work of this host", observe.Error(e.relay.Unhurried()))
+		e.log.Info("media relay is running without real-time priority", observe.Error(e.relay.Unhurried()))
 	}
 	e.readopt(p.Adopted)
 	return e, nil
@@ -271,17 +271,17 @@ func (e *Edge) drain(ctx context.Context) {
 	e.state.Store(draining)
 	e.closeLines()
 	c := e.topology.Load().config
-	e.log.Info("draining: new calls are refused, calls in progress finish", "in_progress", e.metrics.InFlight.Value(), "dialogs", e.metrics.Dialogs.Value(), "at_most", c.Edge.DrainTimeout)
+	e.log.Info("draining: refusing new calls and finishing calls in progress", "in_progress", e.metrics.InFlight.Value(), "dialogs", e.metrics.Dialogs.Value(), "at_most", c.Edge.DrainTimeout)
 	if e.until(ctx, c.Edge.DrainTimeout, e.busy) {
 		return
 	}
 	if e.anchors() {
-		e.log.Info("draining: anchored calls finish", "calls", e.relay.Sessions(), "at_most", c.Media.DrainTimeout)
+		e.log.Info("draining: waiting for anchored calls to end", "calls", e.relay.Sessions(), "at_most", c.Media.DrainTimeout)
 		if e.until(ctx, c.Media.DrainTimeout-c.Edge.DrainTimeout, e.anchors) {
 			return
 		}
 	}
-	e.log.Warn("drain timeout: calls in progress are left behind", "in_progress", e.metrics.InFlight.Value(), "dialogs", e.metrics.Dialogs.Value())
+	e.log.Warn("drain timed out with calls still in progress", "in_progress", e.metrics.InFlight.Value(), "dialogs", e.metrics.Dialogs.Value())
 }
 
 // until waits until nothing is going on any more; false when the time is up.

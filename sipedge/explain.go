@@ -42,7 +42,7 @@ func (st *status) Explain(q admin.Question) (admin.Explanation, error) {
 	}
 	if emergency {
 		i.conclude(routing.Refuse(routing.NotOurs, becauseEmergency))
-		i.out.Otherwise = "nothing: an emergency number is never routed by table"
+		i.out.Otherwise = "dial a different number; the edge never routes emergency calls"
 		return i.out, nil
 	}
 	i.decide()
@@ -63,7 +63,7 @@ func (i *inquiry) onTrunk(q admin.Question) error {
 		i.call.Forced = routing.SpeakOps
 	}
 	if q.Trunk == "" {
-		i.say("trunk", "none was named")
+		i.say("trunk", "not specified")
 		return nil
 	}
 	if i.trunk = i.w.trunkNamed(i.call.Trunk); i.trunk == nil {
@@ -71,16 +71,16 @@ func (i *inquiry) onTrunk(q admin.Question) error {
 		for _, t := range i.w.trunks {
 			known = append(known, string(t.id))
 		}
-		return admin.NewProblem(http.StatusUnprocessableEntity, "unknown_trunk", "%.80q is no trunk of this edge; it knows %s", q.Trunk, strings.Join(known, ", "))
+		return admin.NewProblem(http.StatusUnprocessableEntity, "unknown_trunk", "unknown trunk %.80q; this edge has %s", q.Trunk, strings.Join(known, ", "))
 	}
 	i.out.Trunk = q.Trunk
 	i.say("trunk", "%s, profile %s", q.Trunk, i.trunk.Profile.Name)
 	if q.Forced != "" && !i.trunk.override {
-		i.say("trust", "test_override is not trusted on this trunk: the override is ignored")
+		i.say("trust", "this trunk does not have trust.test_override, so the override is ignored")
 		i.call.Forced = routing.AuthorityNone
 	}
 	if q.PSAP && !i.trunk.psap {
-		i.say("trust", "psap_callback is not trusted on this trunk: the call is like any other")
+		i.say("trust", "this trunk does not have trust.psap_callback, so the call is routed normally")
 		i.call.PSAP = false
 	}
 	return nil
@@ -92,14 +92,14 @@ func (i *inquiry) room() {
 		return
 	}
 	if why := i.edge.unready(); why != "" {
-		i.say("ready", "no: %s; a call is refused before it is decided", why)
+		i.say("ready", "no: %s; calls are refused before routing", why)
 	} else {
 		i.say("ready", "yes")
 	}
 	if t := i.trunk; t != nil {
 		for _, c := range i.w.config.Trunks {
 			if c.ID == string(t.id) {
-				i.say("trunk_limit", "%d calls are up (%s), calls per second: %s", t.limits.Up(), bound(c.Limits.Concurrent), bound(c.Limits.CPS))
+				i.say("trunk_limit", "active calls: %d (%s), calls per second: %s", t.limits.Up(), bound(c.Limits.Concurrent), bound(c.Limits.CPS))
 			}
 		}
 	}
@@ -110,7 +110,7 @@ func bound[T int | float64](n T) string {
 	if n == 0 {
 		return "no limit"
 	}
-	return fmt.Sprintf("at most %v", n)
+	return fmt.Sprintf("limit %v", n)
 }
 
 // numbers reads the called number and the caller as the trunk's would be read.
@@ -123,13 +123,13 @@ func (i *inquiry) numbers(q admin.Question) (emergency bool, err error) {
 		return d.Number, err
 	}
 	if i.trunk != nil && i.trunk.Plan.Emergency([]byte(q.Number)) {
-		i.say("emergency", "%s is an emergency number: refused loudly, never routed by table", q.Number)
+		i.say("emergency", "%s is an emergency number: the call is refused and logged as an error", q.Number)
 		return true, nil
 	}
 	wrong := func(what, text string, err error) error {
-		hint := "write it in E.164, such as +12025550143"
+		hint := "use E.164 format, such as +12025550143"
 		if i.trunk == nil {
-			hint += ", or name the trunk whose callers dial it so"
+			hint += ", or specify the trunk that receives it in this format"
 		}
 		return admin.NewProblem(http.StatusUnprocessableEntity, "not_a_number", "%s: %.80q is %s; %s", what, text, err, hint)
 	}
@@ -142,7 +142,7 @@ func (i *inquiry) numbers(q admin.Question) (emergency bool, err error) {
 		}
 	}
 	if i.out.PublicNumber = i.call.To.String(); i.out.PublicNumber != q.Number {
-		i.say("dialled", "%s reads as %s", q.Number, i.out.PublicNumber)
+		i.say("dialled", "%s is normalized to %s", q.Number, i.out.PublicNumber)
 	}
 	if i.now {
 		c := i.edge.guard.follow(callPair{i.call.From, i.call.To}, i.edge.now())
@@ -202,7 +202,7 @@ func (i *inquiry) conclude(d routing.Decision) {
 // carried tells what a route is worth: the number's limit, and who is alive.
 func (i *inquiry) carried(d *routing.Decision) {
 	if l := i.w.config.Limits.PerNumber; i.now {
-		i.say("number_limit", "%d calls are up (%s), calls per second: %s", i.edge.numbers.Up(i.call.To), bound(l.Concurrent), bound(l.CPS))
+		i.say("number_limit", "active calls: %d (%s), calls per second: %s", i.edge.numbers.Up(i.call.To), bound(l.Concurrent), bound(l.CPS))
 	}
 	if d.Route.Builtin != "" {
 		return
@@ -213,7 +213,7 @@ func (i *inquiry) carried(d *routing.Decision) {
 		i.out.Gateways = append(i.out.Gateways, string(id))
 		for _, s := range states {
 			if s.Gateway == string(id) && s.Route == string(d.Route.ID) {
-				i.say("gateway", "%s at %s is %s since %s (%s)", id, s.Address, s.State, s.Since.UTC().Format(time.RFC3339), s.Reason)
+				i.say("gateway", "%s at %s has been %s since %s (%s)", id, s.Address, s.State, s.Since.UTC().Format(time.RFC3339), s.Reason)
 			}
 		}
 	}

@@ -14,10 +14,10 @@ import (
 type tooLong struct{ log, text string }
 
 var (
-	overDuration = tooLong{"call is over its longest duration", "call duration limit"}
-	overSession  = tooLong{"call was not refreshed within its session timer", "session timer expired"}
-	overRestart  = tooLong{"test line did not outlive the last run", "edge was restarted"}
-	overSilence  = tooLong{"call has had no media for too long", "no media"}
+	overDuration = tooLong{"call exceeded its maximum duration", "call duration limit"}
+	overSession  = tooLong{"session timer expired", "session timer expired"}
+	overRestart  = tooLong{"test line call was interrupted by a restart", "edge was restarted"}
+	overSilence  = tooLong{"media inactivity timeout", "no media"}
 )
 
 // hangUp sends a BYE to both sides, as each would get it from the other
@@ -25,10 +25,10 @@ var (
 func (ds *dialogTable) hangUp(d *dialog, why tooLong, now call.Instant) {
 	var r records.Dialog
 	if err := r.Decode(d.record); err != nil || r.Cut {
-		ds.shard.edge.log.Warn(why.log+"; its record holds too little to hang up, it is released", "call", d.id.String())
+		ds.shard.edge.log.Warn(why.log+"; releasing the call without BYE because its dialog record is incomplete", "call", d.id.String())
 		return
 	}
-	ds.shard.edge.log.Info(why.log+": hung up", "call", d.id.String(), "trunk", r.Trunk)
+	ds.shard.edge.log.Info(why.log+"; hanging up", "call", d.id.String(), "trunk", r.Trunk)
 	ds.sendBye(d, &r, &r.Caller, r.To, r.From, d.cseq[byCallee]+1, why, now)
 	ds.sendBye(d, &r, &r.Callee, r.From, r.To, d.cseq[byCaller]+1, why, now)
 }

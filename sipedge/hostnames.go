@@ -129,7 +129,7 @@ func (h *hostNames) runStep(ctx context.Context, step waitingStep) {
 		ttl := max(time.Until(answer.RefreshAt), minHostTTL)
 		if err != nil {
 			ttl = failedHostTTL
-			s.edge.log.Debug("cannot resolve a name in a dialog", "name", step.query.Host, "error", err)
+			s.edge.log.Debug("cannot resolve a host name in a dialog", "name", step.query.Host, "error", err)
 		}
 		if len(h.cache) >= maxHostNames {
 			clear(h.cache)

@@ -106,7 +106,7 @@ func (l *leg) open(m *message.Message, t gateway.Target) bool {
 	out := l.leavesBy(&t)
 	if out < 0 {
 		s.edge.log.Warn("no listener can reach the gateway", "gateway", l.gateway.id, "address", t.Addr.String())
-		s.ladder.note("gateway ", string(l.gateway.id), ": no listener of this edge speaks ", t.Proto.String(), " to ", t.Addr.String())
+		s.ladder.note("gateway ", string(l.gateway.id), ": no listener on this edge can send ", t.Proto.String(), " to ", t.Addr.String())
 		return false
 	}
 	flow, err := s.wire.flowTo(t, out)

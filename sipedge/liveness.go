@@ -33,7 +33,7 @@ type liveness struct {
 	packets  [2]uint64    // RTP of each party at the previous deadline
 }
 
-var overUnresponsive = tooLong{"a party of the call does not respond", "no ACK or no response"}
+var overUnresponsive = tooLong{"call party is not responding", "no ACK or no response"}
 
 // sender returns the party that sends requests in a direction.
 func sender(to token.Direction) int {
@@ -125,7 +125,7 @@ func (ds *dialogTable) checkLiveness(d *dialog, now call.Instant) {
 	if l.unacked || d.media != nil {
 		ds.hangUp(d, overUnresponsive, now)
 	} else {
-		ds.shard.edge.log.Info("call released: a party does not respond", "call", d.id.String(), "acknowledged", l.acked)
+		ds.shard.edge.log.Info("call released: a party is not responding", "call", d.id.String(), "acknowledged", l.acked)
 	}
 	ds.endWithCause(d, records.ByEdge, causeTimerExpired, now)
 }

@@ -53,28 +53,28 @@ func (e *Edge) sameMedia(a, b *configs.Edge) error {
 	x.OnInactivity, x.DrainTimeout, y.OnInactivity, y.DrainTimeout = "", 0, "", 0
 	switch {
 	case e.relay == nil && b.HasMedia() && b.Media.Address.IsValid():
-		return errors.New("calls are to be anchored, and no relay is open: restart the edge for that (it drains first)")
+		return errors.New("enabling media anchoring requires a restart (the edge drains calls first)")
 	case e.relay != nil && x != y:
-		return errors.New("media has changed in address, ports, inactivity or realtime: restart the edge for that (it drains first)")
+		return errors.New("changing the media address, ports, inactivity or realtime requires a restart (the edge drains calls first)")
 	case e.relay != nil && !slices.EqualFunc(a.SIP.Listen, b.SIP.Listen, func(x, y configs.Listener) bool { return x.MediaAddress == y.MediaAddress }):
-		return errors.New("a listener's media_address has changed: restart the edge for that (it drains first)")
+		return errors.New("changing a listener's media_address requires a restart (the edge drains calls first)")
 	}
 	return nil
 }
 
 func sameListeners(a, b *configs.Edge) error {
 	if len(a.SIP.Listen) != len(b.SIP.Listen) {
-		return fmt.Errorf("sip.listen has changed from %d to %d listeners: restart the edge for that (it drains first)", len(a.SIP.Listen), len(b.SIP.Listen))
+		return fmt.Errorf("changing sip.listen from %d to %d listeners requires a restart (the edge drains calls first)", len(a.SIP.Listen), len(b.SIP.Listen))
 	}
 	for i := range a.SIP.Listen {
 		x, y := a.SIP.Listen[i], b.SIP.Listen[i]
 		if x.Name != y.Name || x.Transport != y.Transport || x.Address != y.Address || x.Advertise != y.Advertise {
-			return fmt.Errorf("sip.listen[%d] has changed from %s %s (advertised as %s) to %s %s (%s): restart the edge for that (it drains first)",
+			return fmt.Errorf("changing sip.listen[%d] from %s %s (advertised as %s) to %s %s (%s) requires a restart (the edge drains calls first)",
 				i, x.Transport, x.Address, x.Advertise, y.Transport, y.Address, y.Advertise)
 		}
 	}
 	if a.Limits.Conns != b.Limits.Conns {
-		return fmt.Errorf("limits.conns has changed from %d to %d: restart the edge for that (it drains first)", a.Limits.Conns, b.Limits.Conns)
+		return fmt.Errorf("changing limits.conns from %d to %d requires a restart (the edge drains calls first)", a.Limits.Conns, b.Limits.Conns)
 	}
 	return nil
 }

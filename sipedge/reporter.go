@@ -324,7 +324,7 @@ func (a *alerts) gatewayChanged(c gateway.Change) {
 	if c.Detail != "" {
 		attrs = append(attrs, slog.String("detail", c.Detail))
 	}
-	a.edge.log.LogAttrs(context.Background(), level, "gateway changed", attrs...)
+	a.edge.log.LogAttrs(context.Background(), level, "gateway state changed", attrs...)
 	if tell := a.edge.parts.OnGateway; tell != nil {
 		tell()
 	}

@@ -20,10 +20,10 @@ var rescueResults = []string{rescueTaken, rescueOverRate, rescueNotAsked, rescue
 
 // rescueWhy says what kept a call off the other side.
 var rescueWhy = map[string]string{
-	rescueOverRate: "the rescue.cps of its own route is spent",
-	rescueNotAsked: "not every gateway of its own route could be asked",
-	rescueNobody:   "no gateway there has an address, or no test line is free",
-	rescueNoMedia:  "its media cannot be anchored",
+	rescueOverRate: "the original route's rescue.cps limit was reached",
+	rescueNotAsked: "not every gateway on the original route could be tried",
+	rescueNobody:   "no gateway on that route has an address, or no test line is free",
+	rescueNoMedia:  "the media cannot be anchored",
 }
 
 // rescue takes a call to the other side after every gateway of its own has
@@ -41,7 +41,7 @@ func (inv *invite) rescue(now call.Instant) call.Event {
 			slog.String(observe.KeyBecause, string(d.RescueBecause)), slog.String(observe.KeyResult, result))
 	}
 	if result != rescueTaken {
-		s.ladder.note("no ", string(d.RescueBecause), " by route ", string(other.ID), ": ", rescueWhy[result])
+		s.ladder.note("skipped ", string(d.RescueBecause), " via route ", string(other.ID), ": ", rescueWhy[result])
 		return call.Event{Kind: call.Forgo}
 	}
 	return call.Event{Kind: call.Carry, Targets: inv.targets.list, Rules: inv.replaces.adjust(&inv.targets, d, inv.rules())}

@@ -211,7 +211,7 @@ func (inv *invite) forgetRequest() {
 func (inv *invite) relayKept() {
 	s := inv.shard
 	if err := s.spare.Parse(inv.kept); err != nil {
-		panic("sipedge: a response that was read once cannot be read again: " + err.Error())
+		panic("sipedge: cannot reparse a saved response: " + err.Error())
 	}
 	var add []byte
 	if inv.trunk.diagnostics {

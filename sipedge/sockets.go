@@ -91,12 +91,12 @@ func (k sink) TooMany(f transport.Flow, whose string, most int) {
 		if t := k.e.topology.Load().trunkNamed(routing.TrunkID(id)); t != nil {
 			t.stats.Refused(refusedSource)
 			if t.limits.Limits().Concurrent > 0 {
-				raise = "limits.concurrent of the trunk, or " + raise
+				raise = "the trunk's limits.concurrent, or " + raise
 			}
 		}
 	} else if whose == "" {
-		whose, raise = "all that are no trunk's", "limits.conns"
+		whose, raise = "all non-trunk sources", "limits.conns"
 	}
-	k.e.alerts.flood(key, "connection closed: too many are open", slog.String(observe.KeySource, f.Peer.String()),
+	k.e.alerts.flood(key, "connection closed: connection limit reached", slog.String(observe.KeySource, f.Peer.String()),
 		slog.String("of", whose), slog.Int("most", most), slog.String("raise", raise))
 }

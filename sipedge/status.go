@@ -84,7 +84,7 @@ func (st *status) tableAge() time.Duration {
 func (st *status) Health() (r admin.Report) {
 	details := map[string]string{
 		"starting":         "listeners are not up yet",
-		"draining":         "the edge is stopping; calls in progress finish",
+		"draining":         "the edge is shutting down and finishing calls in progress",
 		"table_not_loaded": "the numbers have not been loaded from Redis yet",
 	}
 	_, details["not_in_fleet"] = st.edge.serves()
@@ -94,18 +94,18 @@ func (st *status) Health() (r admin.Report) {
 	top := st.edge.topology.Load()
 	if age := st.tableAge(); age > staleAfter && age < 365*24*time.Hour {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: "table_age",
-			Detail: "Redis has not confirmed the table for " + age.Round(time.Second).String() + "; known numbers are served, unknown ones are sent elsewhere after " + top.routing.MaxAge.String()})
+			Detail: "the number table has not been synced with Redis for " + age.Round(time.Second).String() + "; known numbers are still routed, and calls to unknown numbers are left to other edges after " + top.routing.MaxAge.String()})
 	}
 	if at := st.edge.lastNoPorts.Load(); at != 0 && time.Duration(int64(st.edge.now())-at) < time.Minute {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: string(becauseMediaPorts), Detail: media.ErrNoPorts.Error()})
 	}
 	if off := st.edge.clock.Now().Width() / 2; off > top.config.Clock.MaxError {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: string(routing.ClockTooWide),
-			Detail: "store time is not known to more than " + off.Round(time.Millisecond).String() + "; calls to numbers near a step of their cutover are refused here, and no cutover can be changed"})
+			Detail: "the clock error relative to Redis is " + off.Round(time.Millisecond).String() + "; this edge refuses calls to numbers that are about to flip, and cutovers cannot be changed"})
 	}
 	for id, health := range st.Routes() {
 		if health.Alive == 0 {
-			r.Degraded = append(r.Degraded, admin.Reason{Because: "route_dark", Detail: "no gateway of route " + string(id) + " is alive; calls still try them"})
+			r.Degraded = append(r.Degraded, admin.Reason{Because: "route_dark", Detail: "all gateways on route " + string(id) + " are down; calls still try them"})
 		}
 	}
 	return r

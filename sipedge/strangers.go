@@ -64,7 +64,7 @@ func (st *strangers) knocked(f transport.Flow, scan bool, caller string, now tim
 		// The log escapes double quotes, and the line is there to be copied.
 		attrs = append(attrs, slog.String("if_yours_add_to_trunks", strings.ReplaceAll(st.edge.topology.Load().trunkLine(f.Peer.Addr(), caller), `"`, "'")))
 	}
-	st.edge.log.LogAttrs(context.Background(), slog.LevelWarn, "dropped what comes from no trunk and no gateway; GET /v1/offenders has more", attrs...)
+	st.edge.log.LogAttrs(context.Background(), slog.LevelWarn, "dropped traffic from an unknown source; see GET /v1/offenders", attrs...)
 }
 
 // handshake says whether an unknown address may begin another TLS handshake: it may have the
@@ -73,7 +73,7 @@ func (st *strangers) handshake(f transport.Flow) bool {
 	if st.edge.trunkComing(st.edge.topology.Load(), f, nil) != nil || st.answers.Take(f.Peer.Addr(), time.Now()) {
 		return true
 	}
-	st.edge.alerts.flood("handshakes", "connection closed: too many TLS handshakes a second from an address that is no trunk's",
+	st.edge.alerts.flood("handshakes", "connection closed: too many TLS handshakes per second from an unknown source",
 		slog.String(observe.KeySource, f.Peer.String()), slog.String("raise", "limits.per_source.cps, or add the address to the trunk's sources"))
 	return false
 }
@@ -87,7 +87,7 @@ func (st *strangers) unproven(f transport.Flow, why error) {
 	t, text := top.trunkNear(f), why.Error()
 	if doubt, ok := errors.AsType[*tls.CertificateVerificationError](why); ok {
 		if t, text = top.doubted(f, doubt); t == nil && text != "" {
-			st.edge.alerts.flood(refusedTLS, "a client's certificate proves no trunk", slog.String(observe.KeySource, f.Peer.String()), slog.String("detail", text))
+			st.edge.alerts.flood(refusedTLS, "client certificate does not identify a trunk", slog.String(observe.KeySource, f.Peer.String()), slog.String("detail", text))
 		}
 	}
 	if t == nil {

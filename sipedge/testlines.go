@@ -263,7 +263,7 @@ func (c *lineCall) agree(t *testline.Terms) {
 func (ls *testLines) say(raw []byte, listener uint8, now call.Instant) {
 	m := new(message.Message)
 	if err := m.Parse(raw); err != nil {
-		panic("sipedge: a test line has written what cannot be read: " + err.Error())
+		panic("sipedge: a test line generated an invalid message: " + err.Error())
 	}
 	f := inside(listener)
 	ls.shard.ladder.arrived(f, m, now)

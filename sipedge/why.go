@@ -13,44 +13,44 @@ import (
 
 // sentences say for people what a reason for a refusal means, and where to look.
 var sentences = map[routing.Because]string{
-	routing.NotANumber:         "what was dialled names no public number; look at called in the trunk's profile and at default_country",
-	routing.NumberUnknown:      "the number is not in the table, which is fresh: it is not ours",
-	routing.TableStale:         "the number is not in the table, and the table is too old to be sure; is Redis reachable?",
-	routing.NoAuthority:        "the record says that nobody carries this number",
+	routing.NotANumber:         "the dialed value is not a public number; check default_country and the called setting in the trunk's profile",
+	routing.NumberUnknown:      "the number has no record, and the number table is up to date",
+	routing.TableStale:         "the number has no record, but the number table is stale; check that Redis is reachable",
+	routing.NoAuthority:        "the number's routing_authority is none",
 	routing.OverrideBlock:      "an override blocks the number",
-	routing.NoRoute:            "no route is configured for the side that holds the number, or it has no gateway",
-	routing.WrongRoute:         "the record names a route of the other side",
-	routing.PSTNComesBack:      "the route dials the number over the PSTN, which would bring the call back here",
+	routing.NoRoute:            "the side that holds the number has no route, or its route has no gateway",
+	routing.WrongRoute:         "the record's route belongs to the other side",
+	routing.PSTNComesBack:      "the route dials the number over the PSTN, which would loop the call back to this edge",
 	routing.DestinationRefused: "the route does not allow the record's destination, or the address it resolves to; see cutoverctl explain and destinations.allow",
-	routing.ClockTooWide:       "this edge's clock is not sure enough for a number that changes hands now",
+	routing.ClockTooWide:       "the number is about to flip, and this edge's clock error is too large to pick a side",
 
-	routing.RescueEarlyDisconnect: "the losing carrier lets go of a number before its cut; is its order being worked early? cutoverctl flip brings the cut forward",
-	routing.FallbackAfterCut:      "every gateway of speakops is down, and the losing carrier is asked",
+	routing.RescueEarlyDisconnect: "the losing carrier may have disconnected the number before its flip; if the port completed early, run cutoverctl flip",
+	routing.FallbackAfterCut:      "all SpeakOps gateways are down; falling back to the losing carrier",
 
-	becauseNumberLimit:   "too many calls to this number: limits.per_number",
-	becauseEmergency:     "an emergency number was dialled through a trunk; it is never routed by table",
-	becauseHeldFull:      "as many calls as may be held for the clock are held: clock.max_held",
-	becauseLoop:          "the call has been here before: its Vias show a loop",
-	becauseOverload:      "messages wait too long, or as many calls as may be set up at once are: limits.overload",
-	becauseCallerLimit:   "too many calls from this caller: limits.per_caller",
-	becauseCallerBlocked: "calls of this caller are blocked: limits.blocked_callers",
-	"not_in_fleet":       "the fleet does not count on this edge: cutoverctl edges says what it waits for",
-	becauseMediaPorts:    "no media ports are left: media.ports",
-	becauseSDP:           "the SDP cannot be read, or asks for what the policy forbids",
-	becauseLinesFull:     "as many calls to test lines are up as one edge answers",
-	becauseDialogs:       "as many calls as an edge can remember are up",
-	becausePanic:         "a bug of this program: the log has its stack",
-	"over_rate":          "more calls per second than the trunk's limits allow",
-	"over_concurrent":    "more calls at once than the trunk's limits allow",
-	refusedRoute:         "it carries a Route that this edge did not give out; an outbound-proxy setting may name this edge only",
-	refusedMerged:        "the same request came on two ways, and the first one is being served (RFC 3261 section 8.2.2.2)",
-	becauseGatewayInvite: "it comes from a gateway that is no trunk; add a trunk with this source if it should be one",
-	refusedForged:        "it has a route token of this edge, and comes from or leads to an address that is not of its dialog's side",
-	refusedPassword:      "the trunk's user name or password is wrong, or its answer is to an old question",
-	"draining":           "the edge is stopping",
+	becauseNumberLimit:   "too many calls to this number (limits.per_number)",
+	becauseEmergency:     "an emergency number was dialed on a trunk; the edge never routes emergency calls",
+	becauseHeldFull:      "too many calls are held for clock uncertainty (clock.max_held)",
+	becauseLoop:          "the Via headers show that the call has looped",
+	becauseOverload:      "the edge is overloaded: messages are queued too long, or too many calls are in setup (limits.overload)",
+	becauseCallerLimit:   "too many calls from this caller (limits.per_caller)",
+	becauseCallerBlocked: "this caller is blocked (limits.blocked_callers)",
+	"not_in_fleet":       "this edge is not a serving member of the fleet; run cutoverctl edges to see why",
+	becauseMediaPorts:    "no media ports are free (media.ports)",
+	becauseSDP:           "the SDP is invalid or violates the media policy",
+	becauseLinesFull:     "the edge has reached its limit of test line calls",
+	becauseDialogs:       "the edge has reached its limit of active calls",
+	becausePanic:         "internal error; see the log for the stack trace",
+	"over_rate":          "the trunk exceeded its calls-per-second limit",
+	"over_concurrent":    "the trunk exceeded its concurrent call limit",
+	refusedRoute:         "the request has a Route header that this edge did not issue; an outbound proxy setting must name only this edge",
+	refusedMerged:        "the same request arrived over two paths, and the first copy is being handled (RFC 3261 section 8.2.2.2)",
+	becauseGatewayInvite: "the INVITE came from a gateway, not a trunk; to accept its calls, add a trunk with this source",
+	refusedForged:        "the route token is valid, but the request's source or target address does not match the dialog",
+	refusedPassword:      "the trunk's username or password is wrong, or its nonce is stale",
+	"draining":           "the edge is shutting down",
 	"table_not_loaded":   "the numbers have not been loaded from Redis yet",
-	becauseReplaces:      "it replaces or joins a call that this gateway has",
-	becauseTestLine:      "a test line was called by its name",
+	becauseReplaces:      "the call replaces or joins an existing call on this gateway",
+	becauseTestLine:      "a test line was called by name",
 	becauseFault:         "",
 }
 
@@ -67,18 +67,18 @@ func sentenceOf(because routing.Because) string {
 func appendWhyFailed(b []byte, inv *invite, ending call.Ending) []byte {
 	switch ending {
 	case call.Canceled:
-		b = append(b, "the caller gave up after "...)
+		b = append(b, "the caller canceled after "...)
 		b = append(b, inv.ended.Sub(inv.arrived).Round(time.Millisecond).String()...)
 	case call.Refused:
 		b = append(b, sentenceOf(inv.because())...)
 		if inv.because() == routing.NotANumber && inv.request != nil {
-			b = strconv.AppendQuoteToASCII(append(b, "; dialled: "...), string(cut(inv.request.Target.User)))
+			b = strconv.AppendQuoteToASCII(append(b, "; dialed: "...), string(cut(inv.request.Target.User)))
 		}
 		if inv.mediaWhy != "" {
 			b = append(append(b, ": "...), inv.mediaWhy...)
 		}
 	case call.Unanswered:
-		b = append(b, "it rang, and nobody answered in time"...)
+		b = append(b, "the call rang but was not answered in time"...)
 	}
 	for i := range inv.legs {
 		l := &inv.legs[i]
@@ -148,10 +148,10 @@ func (l *leg) appendSays(b []byte) []byte {
 		if l.ringing {
 			return append(b, "rang"...)
 		}
-		return append(b, "said 100 and nothing more"...)
+		return append(b, "sent only 100 Trying"...)
 	}
 	if l.code != 0 {
-		b = append(b, "said "...)
+		b = append(b, "returned "...)
 		b = strconv.AppendInt(b, int64(l.code), 10)
 		b = append(append(b, ' '), profile.Phrase(l.code)...)
 		if l.why != "" {
@@ -161,7 +161,7 @@ func (l *leg) appendSays(b []byte) []byte {
 	}
 	switch l.result() {
 	case resultUnreachable:
-		b = append(b, "could not be reached"...)
+		b = append(b, "was unreachable"...)
 		if l.why != "" {
 			b = append(append(b, ": "...), l.why...)
 		}
@@ -169,7 +169,7 @@ func (l *leg) appendSays(b []byte) []byte {
 	case resultRang:
 		return append(b, "rang"...)
 	case resultStalled:
-		return append(b, "said 100 and nothing more"...)
+		return append(b, "sent only 100 Trying"...)
 	}
-	return append(b, "said nothing"...)
+	return append(b, "did not respond"...)
 }

@@ -14,26 +14,26 @@ import (
 
 // auditCmd reads what edges have written down and looks for broken promises.
 type auditCmd struct {
-	Files    []string      `arg:"" type:"path" help:"Files of every edge, or folders of them: best each edge's whole data_dir."`
-	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"An edge's YAML file: exceptions of trunks that it does not trust are found."`
-	OneClock time.Duration `placeholder:"TIME" help:"All edges ran on one machine, and no INVITE waited longer than this to be decided: order the calls by that machine's clock, so that store time need not be believed."`
-	JSON     bool          `help:"Findings, flips and totals as JSON."`
+	Files    []string      `arg:"" type:"path" help:"Record files or directories from every edge. For a full audit, pass each edge's data_dir."`
+	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Check trunk trust settings against this edge configuration, and report exceptions granted to untrusted trunks."`
+	OneClock time.Duration `placeholder:"TIME" help:"Order calls by the host clock instead of Redis time. Use only if all edges ran on one host; TIME is the longest that any INVITE waited for its decision."`
+	JSON     bool          `help:"Print findings, flips and totals as JSON."`
 }
 
 // Help implements kong's second paragraph.
 func (c *auditCmd) Help() string {
-	return `The records of all edges (data_dir/records) say who carried which call. The copies that edges keep of the journal of
-revisions (data_dir/cutover/store-journal.jsonl, or what "cutoverctl journal export" wrote) and the lists of numbers
-(data_dir/cutover/lists) say who was to. Held against each other, for every call:
+	return `Compares where each call went (data_dir/records) with where it should have gone, according to the journal
+(data_dir/cutover/store-journal.jsonl, or the output of "cutoverctl journal export") and the cutover number lists
+(data_dir/cutover/lists). Every call is checked against these guarantees:
 
-  P1  it was carried only by who held its number, all through the interval of its decision; each exception (an override, a
-      trusted test override, the loop guard, an emergency call-back, a rescue) had what it is allowed for.
-  P2  once any edge has answered "after a flip", none answers "before" it. porcupine searches each number's history for an
-      order that a single register could have had; numbers with too many calls for that are counted.
-  P5  it went to one side only, by gateways of that side.
+  P1  The call went to the side that held the number when it was routed. Any exception (override, trusted test
+      override, loop guard, emergency callback or rescue) met its conditions.
+  P2  Once any edge has routed a call by a flip, no edge routes a later call by the state before it. The Porcupine
+      checker verifies that each number's history is linearizable; numbers with too many calls to check are counted.
+  P5  The call went to only one side, and only through that side's gateways.
 
-Nothing is asked of edges or Redis. Findings show the lines that break a promise; what was given may also be too little to
-prove something, which is counted. Exit code 4 when a promise was broken.
+The audit runs offline and contacts neither the edges nor Redis. Each finding shows the records that violate a
+guarantee. Anything that cannot be verified from the given files is counted. Exits with code 4 if there is a violation.
 
   sipedge audit /var/lib/sipedge-1 /var/lib/sipedge-2 /var/lib/sipedge-3 --config edge.yaml`
 }
@@ -43,9 +43,9 @@ type brokenPromise struct{ n int }
 
 func (b brokenPromise) Error() string {
 	if b.n == 1 {
-		return "a promise was broken"
+		return "audit found 1 violation"
 	}
-	return fmt.Sprintf("promises were broken %d times", b.n)
+	return fmt.Sprintf("audit found %d violations", b.n)
 }
 
 // Run implements the command.
@@ -99,10 +99,10 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 	}
 	fmt.Fprintf(&b, "%d files: %d decisions (%d routed, %d refused, %d held), %d call detail records\n", files, t.Decisions, t.Routed, t.Refused, t.Held, t.CDRs)
 	if t.Waited > 0 {
-		fmt.Fprintf(&b, "  %d routed calls had waited for the clock, at most %d ms\n", t.Waited, t.LongestHold.Milliseconds())
+		fmt.Fprintf(&b, "  %s held for clock uncertainty, for at most %d ms\n", count(t.Waited, "routed call"), t.LongestHold.Milliseconds())
 	}
 	for _, because := range slices.Sorted(maps.Keys(t.Exceptions)) {
-		fmt.Fprintf(&b, "  %s by the exception %s\n", count(t.Exceptions[because], "call"), because)
+		fmt.Fprintf(&b, "  %s routed by the exception %s\n", count(t.Exceptions[because], "call"), because)
 	}
 	writeJournal(&b, &t)
 	for _, r := range t.Retries {
@@ -112,22 +112,22 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 		n    int
 		says string
 	}{
-		{t.StraddlingRetries, "retries of a call reached the other side after a flip"},
-		{t.Unaccounted, "routed calls have no call detail record: still up, or written by an edge that is not here"},
-		{t.Elsewhere, "calls ended at another edge than had answered them, which gave them up later: of their two call detail records, by_token has the true end"},
-		{t.Undecided, "answered calls have no decision: it was written by an edge, or into a file, that is not here"},
-		{int(t.Gaps), "lines are missing that an edge had no room for: what they held cannot be proved"},
-		{unread, "lines were not read: cut off, or of another schema"},
+		{t.StraddlingRetries, "call retries that reached the other side after a flip"},
+		{t.Unaccounted, "routed calls without a CDR (still active, or the CDR is on an edge that was not included)"},
+		{t.Elsewhere, "calls answered on one edge and ended on another (of their two CDRs, the one with by_token has the correct end time)"},
+		{t.Undecided, "answered calls without a decision record (it is on an edge or in a file that was not included)"},
+		{int(t.Gaps), "records dropped by an edge that could not write them (their calls cannot be verified)"},
+		{unread, "lines skipped (truncated, or in another schema version)"},
 	} {
 		if x.n > 0 {
-			fmt.Fprintf(&b, "  %d %s\n", x.n, x.says)
+			fmt.Fprintf(&b, "  %s: %d\n", x.says, x.n)
 		}
 	}
 	for _, what := range slices.Sorted(maps.Keys(t.Unproved)) {
-		fmt.Fprintf(&b, "  not proved, for lack of evidence: %d %s\n", t.Unproved[what], what)
+		fmt.Fprintf(&b, "  not verified (insufficient evidence): %d %s\n", t.Unproved[what], what)
 	}
 	if len(findings) == 0 {
-		b.WriteString("no promise was broken, as far as these records go\n")
+		b.WriteString("no violations found in these records\n")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -136,21 +136,21 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 // writeJournal says what the journal of revisions has shown.
 func writeJournal(b *strings.Builder, t *audit.Totals) {
 	if t.Entries == 0 {
-		b.WriteString("  no journal of revisions was given: who was to hold the numbers is not known; name the data_dir of the edges\n")
+		b.WriteString("  no journal found, so the expected side of each number is unknown; pass each edge's data_dir\n")
 		return
 	}
-	fmt.Fprintf(b, "%d entries of journals: %s committed, %s; %s held against them\n", t.Entries, count(t.Revisions, "revision"), count(len(t.Flips), "flip"), count(t.ByHolder, "call"))
+	fmt.Fprintf(b, "%d journal entries: %s committed, %s; %s checked against them\n", t.Entries, count(t.Revisions, "revision"), count(len(t.Flips), "flip"), count(t.ByHolder, "call"))
 	for i, f := range t.Flips {
 		if i == shownFlips {
-			fmt.Fprintf(b, "  and %d flips more: --json\n", len(t.Flips)-i)
+			fmt.Fprintf(b, "  and %d more flips; use --json to list all\n", len(t.Flips)-i)
 			break
 		}
-		fmt.Fprintf(b, "  %s to %-8s at %s  %s  %s\n", f.Cutover, f.To, f.At.UTC().Format("2006-01-02 15:04:05.000000Z"), near("last call before", f.Last), near("first after", f.First))
+		fmt.Fprintf(b, "  %s to %-8s at %s  %s  %s\n", f.Cutover, f.To, f.At.UTC().Format("2006-01-02 15:04:05.000000Z"), near("last call before", f.Last), near("first call after", f.First))
 	}
 	if n := t.Linear + t.TooLong; n > 0 {
-		fmt.Fprintf(b, "  porcupine: the history of %s is that of one register", count(t.Linear, "number"))
+		fmt.Fprintf(b, "  porcupine: linearizable history verified for %s", count(t.Linear, "number"))
 		if t.TooLong > 0 {
-			fmt.Fprintf(b, "; %s had too many calls to search", count(t.TooLong, "number"))
+			fmt.Fprintf(b, "; %s had too many calls to check", count(t.TooLong, "number"))
 		}
 		b.WriteString("\n")
 	}

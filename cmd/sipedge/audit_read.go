@@ -180,7 +180,7 @@ func readList(name string, a *audit.Auditor) error {
 	}
 	id := strings.TrimSuffix(filepath.Base(name), listEnding)
 	if !addressed(id, string(text)) {
-		return fmt.Errorf("%s: the numbers in it are not those that its name stands for; take another edge's copy", name)
+		return fmt.Errorf("%s: the number list does not match the checksum in its file name; use the copy from another edge", name)
 	}
 	a.List(id, strings.Split(strings.TrimSuffix(string(text), "\n"), "\n"))
 	return nil

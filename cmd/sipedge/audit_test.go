@@ -49,7 +49,7 @@ func TestAuditShowsThePair(t *testing.T) {
 	good := auditFiles(t, map[string][]string{"decisions-000001.jsonl": {"EDGE a CALL c1 SIDE legacy"}, "decisions.jsonl": {"EDGE a CALL c2 SIDE legacy z9hG4bK1 z9hG4bK2"}})
 	os.WriteFile(filepath.Join(good, "cdr.jsonl"), []byte(`{"schema":1,"kind":"gap","gap":3}`+"\n"+`{"schema":1,"kind":"cdr","call":"c1","routing_authority":"legacy"}`+"\n{\"sch"), 0o644)
 	code, out, _ = call(t, "audit", good)
-	if code != exitOK || !strings.Contains(out, "no promise was broken") || !strings.Contains(out, "3 lines are missing") || !strings.Contains(out, "1 lines were not read") || !strings.Contains(out, "2 decisions (2 routed") {
+	if code != exitOK || !strings.Contains(out, "no violations found") || !strings.Contains(out, "could not write them (their calls cannot be verified): 3\n") || !strings.Contains(out, "lines skipped (truncated, or in another schema version): 1\n") || !strings.Contains(out, "2 decisions (2 routed") {
 		t.Errorf("%d\n%s", code, out)
 	}
 	if code, _, err := call(t, "audit", t.TempDir()); code != exitFailed || !strings.Contains(err, "no .jsonl files") {
@@ -113,18 +113,18 @@ func TestAuditByTheJournal(t *testing.T) {
 	code, out, errs := call(t, "audit", dir)
 	if code != exitOK || !strings.Contains(out, "1 revision committed, 1 flip; 2 calls held against them") ||
 		!strings.Contains(out, "c-7 to speakops at 2026-03-01 10:00:00.000000Z  last call before -500.000 ms (a)  first after +250.000 ms (a)") ||
-		!strings.Contains(out, "porcupine: the history of 1 number is that of one register") {
+		!strings.Contains(out, "porcupine: linearizable history verified for 1 number") {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
 	late := auditFiles(t, map[string][]string{"b/records/decisions.jsonl": {`EDGE b CALL c3 SIDE legacy z9hG4bK1 b3 ` + at("10:00:01")}})
 	code, out, errs = call(t, "audit", dir, late)
-	if code != exitBroken || !strings.Contains(out, "P1 not_the_holder: +12025550143 was carried by legacy") || !strings.Contains(errs, "promises were broken 2 times") || !strings.Contains(out, "P2 no_single_instant") {
+	if code != exitBroken || !strings.Contains(out, "P1 not_the_holder: +12025550143 was carried by legacy") || !strings.Contains(errs, "audit found 2 violations") || !strings.Contains(out, "P2 no_single_instant") {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
 	// A list that is not what its name says is no evidence.
 	lists, _ := filepath.Glob(filepath.Join(dir, "a/cutover/lists/*"))
 	os.WriteFile(lists[0], []byte("+12025550144\n"), 0o644)
-	if code, _, errs := call(t, "audit", dir); code != exitFailed || !strings.Contains(errs, "take another edge's copy") {
+	if code, _, errs := call(t, "audit", dir); code != exitFailed || !strings.Contains(errs, "use the copy from another edge") {
 		t.Errorf("%d %s", code, errs)
 	}
 }

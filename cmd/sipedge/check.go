@@ -13,15 +13,15 @@ import (
 )
 
 type checkCmd struct {
-	Config string `required:"" short:"c" type:"path" placeholder:"FILE" help:"The edge's YAML file."`
+	Config string `required:"" short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file."`
 }
 
 // Help implements kong.HelpProvider.
 func (c *checkCmd) Help() string {
-	return `Lists every mistake in the file at once. A file without any is then held against this machine and its Redis: an edge
-starts while Redis is away, so that is a warning; a Redis that answers and will not do ends with exit code 3.
-Every Redis command that the edge needs is tried, without writing anything.
-Unknown addresses that tried to call the edge are named, each with the line that lets it in.`
+	return `Reports all errors in the file at once. If the file is valid, also checks this host and Redis, and tests every Redis
+command that the edge needs without writing anything. An unreachable Redis is only a warning, because an edge can start
+without it. A Redis that responds but is unsuitable causes exit code 3.
+Also lists unknown sources that tried to call the edge, each with the trunk entry that would allow it.`
 }
 
 // Run prints one line about a configuration that loads, or all its mistakes.
@@ -62,9 +62,9 @@ func load(path string, stderr io.Writer) (edge *configs.Edge, warnings int, err 
 	var mistakes configs.Mistakes
 	switch {
 	case errors.As(err, &mistakes):
-		err = fmt.Errorf("%w\n%s: %s; nothing was loaded", err, path, count(len(mistakes), "mistake"))
+		err = fmt.Errorf("%w\n%s: %s; nothing was loaded", err, path, count(len(mistakes), "error"))
 	case errors.Is(err, fs.ErrNotExist):
-		err = fmt.Errorf("%s: no such file; correct the path, or let sipedge init write one", path)
+		err = fmt.Errorf("%s: no such file; check the path, or create a configuration with sipedge init", path)
 	}
 	return nil, len(list), badConfig{err}
 }

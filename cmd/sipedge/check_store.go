@@ -43,7 +43,7 @@ func around(ctx context.Context, cfg *configs.Edge) (warnings []string, err erro
 		if errors.As(err, &said) {
 			return warnings, err
 		}
-		return append(warnings, err.Error()+"; an edge starts without it and refuses calls until it has the numbers"), nil
+		return append(warnings, err.Error()+"; the edge can start without Redis, but refuses calls until the numbers are loaded"), nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, checkWithin)
 	defer cancel()
@@ -76,7 +76,7 @@ func suits(ctx context.Context, rdb redis.UniversalClient, c configs.Redis) (wea
 		return "", &feed.AwayError{Address: feed.Address(rdb), Err: err}
 	}
 	if c.Mode != "cluster" && strings.Contains(about, "cluster_enabled:1") {
-		return "", fmt.Errorf("redis at %s: it is a node of a Redis Cluster; write redis.mode: cluster", feed.Address(rdb))
+		return "", fmt.Errorf("redis at %s: the server is a Redis Cluster node; set redis.mode: cluster", feed.Address(rdb))
 	}
 	chain, err := ledger.New(rdb, c.Prefix, ledger.Options{})
 	if err != nil {
@@ -93,7 +93,7 @@ func suits(ctx context.Context, rdb redis.UniversalClient, c configs.Redis) (wea
 	_, policy, found := strings.Cut(about, "maxmemory_policy:")
 	policy, _, _ = strings.Cut(policy, "\r")
 	if found && policy != "noeviction" {
-		weak = fmt.Sprintf("redis at %s: maxmemory-policy is %.40q, so it drops numbers and cutovers when its memory is full; set noeviction", feed.Address(rdb), policy)
+		weak = fmt.Sprintf("redis at %s: maxmemory-policy is %.40q, so numbers and cutovers can be evicted when memory is full; set it to noeviction", feed.Address(rdb), policy)
 	}
 	return weak, nil
 }

@@ -65,7 +65,7 @@ func TestCheckListsEveryMistakeAtOnce(t *testing.T) {
 		file + ":2: edge.token_keys[0]: the environment variable TOKEN_KEY is not set; set it for this process, or use file:PATH for a secret",
 		file + ":4: trunks[a].profle: unknown key; did you mean profile?",
 		file + ":10: numbrs: unknown key; did you mean numbers?",
-		file + ": 3 mistakes; nothing was loaded",
+		file + ": 3 errors; nothing was loaded",
 	}
 	if strings.Join(lines, "\n") != strings.Join(want, "\n") {
 		t.Errorf("got\n%s\nwant\n%s", err, strings.Join(want, "\n"))
@@ -86,7 +86,7 @@ func TestCommandLine(t *testing.T) {
 		out  string
 		err  string
 	}{
-		{nil, exitOK, "Exit codes: 0 ok, 1 bad configuration", ""},
+		{nil, exitOK, "Exit codes: 0 success, 1 invalid configuration", ""},
 		{[]string{"--help"}, exitOK, "check", ""},
 		{[]string{"check", "--help"}, exitOK, "--config=FILE", ""},
 		{[]string{"check"}, exitUsage, "", "missing flags: --config=FILE"},

@@ -23,22 +23,23 @@ import (
 )
 
 type initCmd struct {
-	Dir      string         `arg:"" type:"path" placeholder:"DIR" help:"A new folder."`
-	Edge     string         `placeholder:"ID" help:"Name of the edge (that of the folder)."`
-	Listen   netip.AddrPort `placeholder:"ADDR" help:"Where carriers reach the edge (127.0.0.1:5060)."`
-	Admin    netip.AddrPort `placeholder:"ADDR" help:"Where people and Prometheus do (127.0.0.1:8080)."`
-	Redis    netip.AddrPort `xor:"redis" placeholder:"ADDR" help:"Of the numbers' Redis (127.0.0.1:6379)."`
-	Trunk    []string       `xor:"trunk" placeholder:"ADDR,..." help:"Addresses from which the carrier calls (127.0.0.1)."`
-	Country  string         `xor:"country" placeholder:"US" help:"Whose numbers the carrier may write without a country code (US)."`
-	Legacy   string         `xor:"legacy" placeholder:"URI" help:"Gateway of the old provider (sip:127.0.0.1:5070)."`
-	Speakops string         `xor:"speakops" placeholder:"URI" help:"Gateway of SpeakOps (sip:127.0.0.1:5080)."`
-	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Folder of an edge that this one is to work beside: keys, people, Redis, trunks and routes are the same."`
+	Dir      string         `arg:"" type:"path" placeholder:"DIR" help:"Directory to create."`
+	Edge     string         `placeholder:"ID" help:"Edge ID (default: the directory name)."`
+	Listen   netip.AddrPort `placeholder:"ADDR" help:"SIP listen address (default: 127.0.0.1:5060)."`
+	Admin    netip.AddrPort `placeholder:"ADDR" help:"Listen address for the admin API, console and metrics (default: 127.0.0.1:8080)."`
+	Redis    netip.AddrPort `xor:"redis" placeholder:"ADDR" help:"Redis address (default: 127.0.0.1:6379)."`
+	Trunk    []string       `xor:"trunk" placeholder:"ADDR,..." help:"Source addresses of the carrier's SIP trunk (default: 127.0.0.1)."`
+	Country  string         `xor:"country" placeholder:"US" help:"Country of numbers that the carrier sends without a country code (default: US)."`
+	Legacy   string         `xor:"legacy" placeholder:"URI" help:"Legacy provider's gateway (default: sip:127.0.0.1:5070)."`
+	Speakops string         `xor:"speakops" placeholder:"URI" help:"SpeakOps gateway (default: sip:127.0.0.1:5080)."`
+	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Copy keys, users, Redis settings, trunks and routes from the edge in this directory, to add an edge to its fleet."`
 }
 
 // Help implements kong.HelpProvider.
 func (c *initCmd) Help() string {
-	return `Writes a configuration with its keys, tokens for two people, a Redis with its users, numbers and a port order to fill in,
-a systemd unit, dashboards and alerts; then says the next commands. What is there already is never overwritten.`
+	return `Creates an edge configuration and its keys, API tokens for an operator and an approver, a Redis configuration with ACL users,
+sample numbers and a sample port order, a systemd unit, dashboards and alerts. Then prints the next commands to run.
+Existing files are never overwritten.`
 }
 
 // Run writes the folder whole, or not at all.
@@ -47,7 +48,7 @@ func (c *initCmd) Run(s streams) error {
 		c.Edge = filepath.Base(c.Dir)
 	}
 	if _, err := os.Lstat(c.Dir); !errors.Is(err, fs.ErrNotExist) {
-		return badConfig{fmt.Errorf("%s: is there already; name a new folder, or remove it", c.Dir)}
+		return badConfig{fmt.Errorf("%s already exists; choose a new directory, or remove this one", c.Dir)}
 	}
 	write := c.anew
 	if c.Like != "" {
@@ -80,7 +81,7 @@ func (c *initCmd) Run(s streams) error {
 	case err != nil:
 		return badConfig{errors.New(strings.ReplaceAll(err.Error(), part, c.Dir))}
 	case edge.Edge.ID != c.Edge:
-		return badConfig{fmt.Errorf("%s/edge.yaml: the name of the edge is not where init wrote it; copy the folder, and change edge.id, edge.data_dir and the addresses", c.Like)}
+		return badConfig{fmt.Errorf("%s/edge.yaml: cannot replace edge.id, because its line was edited after init; copy the directory and change edge.id, edge.data_dir and the listen addresses manually", c.Like)}
 	}
 	if err := os.Rename(part, c.Dir); err != nil {
 		return err
@@ -102,11 +103,11 @@ func (c *initCmd) next(s streams) error {
 
   redis-server %[2]s/redis.conf
   sipedge serve --config %[2]s/edge.yaml
-  export CUTOVERCTL_CONFIG=%[2]s/cutoverctl.yaml; cutoverctl store init --reason "the first start"
+  export CUTOVERCTL_CONFIG=%[2]s/cutoverctl.yaml; cutoverctl store init --reason "initial setup"
 
-Then write your numbers into numbers.csv: sipedge numbers import --config %[2]s/edge.yaml %[2]s/numbers.csv
+Then add your numbers to numbers.csv and import them: sipedge numbers import --config %[2]s/edge.yaml %[2]s/numbers.csv
 Or start ports from a spreadsheet: cutoverctl port --from FILE --create-records
-A second edge: sipedge init EDGE-2 --like %[2]s
+To add a second edge: sipedge init EDGE-2 --like %[2]s
 `, c.Dir, dir)
 	return err
 }

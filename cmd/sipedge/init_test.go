@@ -26,7 +26,7 @@ func TestInitWritesAWholeFolderOrNothing(t *testing.T) {
 	if yamls, _ := filepath.Glob(filepath.Join(one, "*.yaml")); len(yamls) != 3 {
 		t.Errorf("want the files of edge, cutoverctl and order, and no parts of the chart: %v", yamls)
 	}
-	if code, _, errs := call(t, "init", one); code != exitConfig || !strings.Contains(errs, "is there already") {
+	if code, _, errs := call(t, "init", one); code != exitConfig || !strings.Contains(errs, "already exists") {
 		t.Errorf("%d %s", code, errs)
 	}
 

@@ -33,27 +33,27 @@ const (
 
 // commands is the command line; each command lives in the file of its name.
 type commands struct {
-	Serve   serveCmd   `cmd:"" help:"Carry calls, until SIGTERM; then finish those in progress and end."`
-	Dev     devCmd     `cmd:"" help:"Start everything a first call needs on this machine; with --call, place that call too."`
-	Init    initCmd    `cmd:"" help:"Write what a first real edge needs into a new folder."`
-	Check   checkCmd   `cmd:"" help:"Read a configuration and list every mistake in it, with line numbers."`
-	Numbers NumbersCmd `cmd:"" help:"Move number records into the store."`
-	Token   tokenCmd   `cmd:"" help:"Make a token for the admin API, and the line that lets it in."`
-	Audit   auditCmd   `cmd:"" help:"Read the records of all edges and look for calls that broke a promise."`
-	Manual  manualCmd  `cmd:"" help:"Print a page of the manual, or list the pages."`
+	Serve   serveCmd   `cmd:"" help:"Run the edge. On SIGTERM, finish calls in progress and exit."`
+	Dev     devCmd     `cmd:"" help:"Run a complete local demo environment. With --call, also place a test call."`
+	Init    initCmd    `cmd:"" help:"Create a directory with the configuration for a new edge."`
+	Check   checkCmd   `cmd:"" help:"Validate a configuration and list all errors with line numbers."`
+	Numbers NumbersCmd `cmd:"" help:"Import, export and edit number records in Redis."`
+	Token   tokenCmd   `cmd:"" help:"Generate an admin API token and its configuration entry."`
+	Audit   auditCmd   `cmd:"" help:"Check the call records of all edges for misrouted calls."`
+	Manual  manualCmd  `cmd:"" help:"List, search or print pages of the manual."`
 
-	Completion kongcompletion.Completion `cmd:"" help:"Tab completion for bash, zsh and fish."`
-	Version    versionCmd                `cmd:"" help:"Print what this program was built from, and which files it reads and writes."`
+	Completion kongcompletion.Completion `cmd:"" help:"Set up tab completion for bash, zsh or fish."`
+	Version    versionCmd                `cmd:"" help:"Print the version, build information and supported file formats."`
 }
 
-const description = `A SIP edge for numbers that change hands: it takes calls from upstream trunks, decides for each public number
-between the legacy provider and SpeakOps, and carries the call there.
+const description = `A SIP edge for number porting. It receives calls from upstream trunks and routes each one to the legacy provider or
+to SpeakOps, depending on which side holds the called number.
 
-New here? "sipedge dev" starts everything a first call needs, on this machine.
-For real: write a configuration (configs/edge.example.yaml shows every key), "sipedge check" it, "sipedge numbers import"
-what you know about your numbers, and "sipedge serve".
+To try it locally, run "sipedge dev".
+For production, create a configuration with "sipedge init" (configs/edge.example.yaml lists every key), validate it with
+"sipedge check", load your numbers with "sipedge numbers import", and run "sipedge serve".
 
-Exit codes: 0 ok, 1 bad configuration, 2 bad command line, 3 failed while running, 4 an audit found a promise broken.`
+Exit codes: 0 success, 1 invalid configuration, 2 usage error, 3 runtime failure, 4 audit violation.`
 
 // streams are where a command writes; tests put buffers here.
 type streams struct{ Out, Err io.Writer }

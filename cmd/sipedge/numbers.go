@@ -13,26 +13,26 @@ import (
 
 // NumbersCmd groups what is done to number records.
 type NumbersCmd struct {
-	Import    importCmd    `cmd:"" help:"Write number records from a file into Redis. All rows are checked before the first is written."`
-	Export    exportCmd    `cmd:"" help:"Write every number record of Redis to a file, or to standard output, in the form import reads."`
-	Diff      diffCmd      `cmd:"" help:"Compare a file with Redis, both ways, and change nothing. Exit code 3 when they differ."`
-	Reconcile reconcileCmd `cmd:"" help:"Make Redis say what a file says; what someone else changes meanwhile is refused, not overwritten."`
-	List      listCmd      `cmd:"" help:"Print number records of Redis, a line each, those that match."`
-	Watch     watchCmd     `cmd:"" help:"Print every change to number records as it happens."`
-	Get       getCmd       `cmd:"" help:"Print number records of Redis, one JSON object each."`
-	Set       setCmd       `cmd:"" help:"Set fields of one number record."`
+	Import    importCmd    `cmd:"" help:"Import number records from a file into Redis. All rows are validated before any is written."`
+	Export    exportCmd    `cmd:"" help:"Export all number records to a file or standard output, in a format that import accepts."`
+	Diff      diffCmd      `cmd:"" help:"Compare a file with Redis without changing anything. Exits with code 3 if they differ."`
+	Reconcile reconcileCmd `cmd:"" help:"Update Redis to match a file. Records that change during the run are not overwritten."`
+	List      listCmd      `cmd:"" help:"List number records, one per line, optionally filtered by field."`
+	Watch     watchCmd     `cmd:"" help:"Stream changes to number records."`
+	Get       getCmd       `cmd:"" help:"Print number records as JSON, one object per number."`
+	Set       setCmd       `cmd:"" help:"Create or update one number record."`
 	Delete    deleteCmd    `cmd:"" help:"Delete number records."`
-	Reapply   reapplyCmd   `cmd:"" help:"Write again what Redis has lost: rows with the revision that was lost. What Redis holds that is newer stays."`
+	Reapply   reapplyCmd   `cmd:"" help:"Restore records that Redis lost, from an export made with --revisions. Newer records in Redis are kept."`
 }
 
 type importCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"CSV, an Excel workbook or JSON; a line names the columns, public_number and routing_authority at least; - is standard input."`
+	File string `arg:"" placeholder:"FILE" help:"CSV, Excel or JSON file, or - for standard input. The columns public_number and routing_authority are required."`
 	RedisFlags
 	fileFlags
 	reasonFlag
-	DryRun  bool   `help:"Print what would change and what would be refused, and write nothing."`
-	Restart bool   `help:"Begin anew, where an import of this file was interrupted. Without it that one goes on: its note lies beside the file as FILE.importing."`
-	Report  string `placeholder:"FILE" help:"Write every mistake and every refusal to this file too, as CSV: line, column, found, expected. At most 10000."`
+	DryRun  bool   `help:"Show what would be changed or refused, without writing anything."`
+	Restart bool   `help:"Start over instead of resuming an interrupted import. The checkpoint is kept next to the file, in FILE.importing."`
+	Report  string `placeholder:"FILE" help:"Also write errors and refused rows (up to 10,000) to this CSV file, with the columns line, column, found and expected."`
 }
 
 // Bounds of one import.
@@ -103,9 +103,9 @@ func reportImport(s streams, name string, rows int, sum feed.Summary, failed err
 	line := fmt.Sprintf("%s: %d created, %d unchanged, %d updated, %d refused", name, sum.Created, sum.Unchanged, sum.Updated, len(sum.Refused))
 	switch {
 	case dry:
-		line += "; this was a dry run, nothing was written"
+		line += "; dry run, nothing was written"
 	case failed == nil && sum.Unchanged == rows:
-		line += "; the store said all that already, nothing was written"
+		line += "; Redis is already up to date, nothing was written"
 	default:
 		line += fmt.Sprintf(" in %s", took.Round(time.Millisecond))
 	}
@@ -114,7 +114,7 @@ func reportImport(s streams, name string, rows int, sum feed.Summary, failed err
 	}
 	switch {
 	case failed != nil:
-		return fmt.Errorf("%w; %d of %d rows were answered, the others may or may not be written: the same command goes on with it", failed, sum.Rows(), rows)
+		return fmt.Errorf("%w; %d of %d rows were processed, and the rest may not have been written; run the same command again to resume", failed, sum.Rows(), rows)
 	case len(sum.Refused) > 0:
 		return fmt.Errorf("%s: %s refused", name, wereRefused(len(sum.Refused), dry))
 	}

@@ -15,7 +15,7 @@ import (
 
 // reasonFlag belongs to the commands that write number records.
 type reasonFlag struct {
-	Reason string `help:"Why; it is kept in the history of each number and in the journal."`
+	Reason string `help:"Reason for the change, recorded in each number's history and in the journal."`
 }
 
 // attribute returns a context whose writes are attributed to the user of this machine.

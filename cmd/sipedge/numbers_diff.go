@@ -18,7 +18,7 @@ import (
 const maxDifferences = 1000
 
 type diffCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"As for import. A field it does not have is not compared."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts. Only the fields in the file are compared."`
 	RedisFlags
 	fileFlags
 }
@@ -44,7 +44,7 @@ func (c *diffCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if len(all) == 0 {
-		_, err := fmt.Fprintf(s.Out, "%s: %s, and the store says the same\n", name, count(len(rows), "number"))
+		_, err := fmt.Fprintf(s.Out, "%s: %s, no differences from Redis\n", name, count(len(rows), "number"))
 		return err
 	}
 	return fmt.Errorf("%s: %s", name, count(len(all), "difference"))
@@ -79,12 +79,12 @@ func printDifferences(s streams, all []feed.Difference) error {
 }
 
 type reconcileCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"As for import."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts."`
 	RedisFlags
 	fileFlags
 	reasonFlag
-	Delete bool `help:"Delete numbers that the file does not have. Without it they are left alone and counted."`
-	DryRun bool `help:"Print the differences and what would be refused, and write nothing."`
+	Delete bool `help:"Delete numbers that are not in the file. By default they are kept and counted."`
+	DryRun bool `help:"Show the differences and what would be refused, without writing anything."`
 }
 
 // Run compares, then writes what differs, each record only if it is still the
@@ -121,7 +121,7 @@ func (c *reconcileCmd) Run(ctx context.Context, s streams) error {
 	}
 	if c.Delete {
 		if err := checkDeletions(&file, extra); err != nil {
-			return badConfig{fmt.Errorf("%s: --delete is refused: %w; resolve the warnings above; nothing was written", name, err)}
+			return badConfig{fmt.Errorf("%s: cannot use --delete: %w; resolve the warnings above; nothing was written", name, err)}
 		}
 	}
 	return c.writeFile(ctx, store, "reconcile", c.File, sha256, c.DryRun, func(ctx context.Context) error {
@@ -148,7 +148,7 @@ func checkDeletions(file *feed.RowFile, extra []feed.Difference) error {
 	slices.Sort(numbers)
 	for _, span := range file.Overlooked {
 		if i, _ := slices.BinarySearch(numbers, span.First); i < len(numbers) && numbers[i] <= span.Last {
-			return fmt.Errorf("%s is in the file, in a cell that is not read", numbers[i])
+			return fmt.Errorf("%s appears in the file, in a cell that is ignored", numbers[i])
 		}
 	}
 	return nil
@@ -160,7 +160,7 @@ func (c *reconcileCmd) settle(ctx context.Context, s streams, store *feed.Store,
 	case len(extra) == 0:
 		return nil
 	case !c.Delete:
-		_, err := fmt.Fprintf(s.Out, "%s: %s in the store that the file does not have; left alone, --delete would delete\n", name, count(len(extra), "number"))
+		_, err := fmt.Fprintf(s.Out, "%s: kept %s found in Redis but not in the file; use --delete to remove\n", name, count(len(extra), "number"))
 		return err
 	case c.DryRun:
 		_, err := fmt.Fprintf(s.Out, "%s: %s would be deleted\n", name, count(len(extra), "number"))
@@ -180,7 +180,7 @@ func (c *reconcileCmd) settle(ctx context.Context, s streams, store *feed.Store,
 			refused++
 			fmt.Fprintln(s.Err, err)
 		default:
-			return fmt.Errorf("%w; %d of %d were deleted, do it again for the rest", err, deleted, len(extra))
+			return fmt.Errorf("%w; deleted %d of %d numbers; run the command again to delete the rest", err, deleted, len(extra))
 		}
 		bar.Add(1)
 	}

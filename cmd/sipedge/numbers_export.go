@@ -17,10 +17,10 @@ import (
 )
 
 type exportCmd struct {
-	File string `arg:"" optional:"" default:"-" placeholder:"FILE" help:"Output file. Its extension selects the format: .csv, .tsv, .xlsx, .json or .jsonl; any other is CSV. - is standard output. A file is replaced only when all of it is written."`
+	File string `arg:"" optional:"" default:"-" placeholder:"FILE" help:"Output file, or - for standard output. The extension selects the format: .csv, .tsv, .xlsx, .json or .jsonl (default: CSV). An existing file is replaced only after the export succeeds."`
 	RedisFlags
-	JSON      bool `name:"json" help:"JSON Lines on standard output."`
-	Revisions bool `help:"Add the column revision: such a row, imported, is refused if its record has changed since; and reapply brings it back into a Redis that has lost it."`
+	JSON      bool `name:"json" help:"Write JSON Lines to standard output."`
+	Revisions bool `help:"Add a revision column. Import then refuses a row whose record has changed since the export, and reapply can restore the row if Redis loses it."`
 }
 
 // otherFormats are extensions that promise a format that export does not write.
@@ -49,13 +49,13 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 	began := time.Now()
 	to, finish, err := output.Replace(c.File)
 	if err != nil {
-		return badConfig{fmt.Errorf("%s: cannot be written: %w", c.File, err)}
+		return badConfig{fmt.Errorf("cannot write %s: %w", c.File, err)}
 	}
 	rows, unreadable := c.write(ctx, s, store, to, c.File)
 	var partial *partialError
 	whole := unreadable == nil || errors.As(unreadable, &partial)
 	if err := finish(whole); err != nil {
-		return fmt.Errorf("%s: cannot be written: %w", c.File, err)
+		return fmt.Errorf("cannot write %s: %w", c.File, err)
 	}
 	if !whole {
 		return unreadable
@@ -70,7 +70,7 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 type partialError struct{ records int }
 
 func (e *partialError) Error() string {
-	return count(e.records, "record") + " cannot be read, see above; all others were written"
+	return count(e.records, "record") + " could not be read (see above); all other records were written"
 }
 
 func (c *exportCmd) write(ctx context.Context, s streams, store *feed.Store, to io.Writer, name string) (rows int, err error) {
@@ -88,7 +88,7 @@ func (c *exportCmd) write(ctx context.Context, s streams, store *feed.Store, to 
 	bar.End()
 	bad.tell(s)
 	if err = errors.Join(err, w.Flush()); err != nil {
-		return rows, fmt.Errorf("%w; the export is not complete", err)
+		return rows, fmt.Errorf("%w; the export is incomplete", err)
 	}
 	return rows, bad.err()
 }
@@ -111,7 +111,7 @@ func (u *unreadable) tell(s streams) {
 		fmt.Fprintln(s.Err, err)
 	}
 	if more := u.all - len(u.first); more > 0 {
-		fmt.Fprintf(s.Err, "and %d more cannot be read\n", more)
+		fmt.Fprintf(s.Err, "and %d more unreadable records\n", more)
 	}
 }
 

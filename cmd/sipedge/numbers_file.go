@@ -21,7 +21,7 @@ const maxImport = 1 << 30
 // fileFlags are those of a file whose rows are written.
 type fileFlags struct {
 	input.Flags
-	Set []string `group:"What the file does not say" sep:"none" placeholder:"COLUMN=VALUE" help:"A column that the file does not have, for all rows: routing_authority=legacy."`
+	Set []string `group:"Input format" sep:"none" placeholder:"COLUMN=VALUE" help:"Set a column that the file lacks to one value for all rows, such as routing_authority=legacy."`
 }
 
 // read is a file's rows, at least one, and a sum of its contents and of how they
@@ -63,11 +63,11 @@ func (f *fileFlags) readFile(ctx context.Context, s streams, path string, now ti
 	case errors.As(err, &option):
 		return file, "", badConfig{fmt.Errorf("%w; nothing was written", option)}
 	case errors.As(err, &mistakes):
-		return file, "", badConfig{fmt.Errorf("%w\n%s: %s; nothing was written", err, name, count(len(mistakes.All)+mistakes.More, "mistake"))}
+		return file, "", badConfig{fmt.Errorf("%w\n%s: %s; nothing was written", err, name, count(len(mistakes.All)+mistakes.More, "error"))}
 	case err != nil:
-		return file, "", badConfig{fmt.Errorf("cannot be read: %w; nothing was written", err)}
+		return file, "", badConfig{fmt.Errorf("cannot read the file: %w; nothing was written", err)}
 	case len(file.Rows) == 0:
-		return file, "", badConfig{fmt.Errorf("%s: holds no numbers, only the names of columns; nothing was written", name)}
+		return file, "", badConfig{fmt.Errorf("%s: the file has a header row but no numbers; nothing was written", name)}
 	}
 	if given := append(append([]string{f.Country, f.Encoding, f.Sheet}, f.Map...), f.Set...); strings.Join(given, "") != "" {
 		fmt.Fprintf(digest, "%q", given) // the same file read otherwise is another import

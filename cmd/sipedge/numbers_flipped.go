@@ -52,7 +52,7 @@ func (c *RedisFlags) printFlipped(ctx context.Context, w io.Writer, numbers []ro
 				continue
 			}
 		}
-		fmt.Fprintf(w, "note: cutover %s has flipped %s to %s; routing_authority can read %s until it settles\n", x.ID, count(x.Count, "number"), holder, x.First)
+		fmt.Fprintf(w, "note: cutover %s has flipped %s to %s; routing_authority may still show %s until the cutover settles\n", x.ID, count(x.Count, "number"), holder, x.First)
 	}
 	return nil
 }

@@ -16,11 +16,11 @@ import (
 )
 
 type listCmd struct {
-	Filter []string `arg:"" optional:"" name:"field" placeholder:"FIELD=VALUE" help:"Only records that say so, such as porting_state=armed; FIELD= for those that say nothing."`
+	Filter []string `arg:"" optional:"" name:"field" placeholder:"FIELD=VALUE" help:"Filter by field value, such as porting_state=armed. FIELD= matches an empty field."`
 	RedisFlags
-	Starting string `placeholder:"+1202" help:"Only numbers that begin so."`
-	Limit    int    `default:"1000" help:"Print at most so many, the lowest; all that match are counted."`
-	JSON     bool   `name:"json" help:"JSON Lines, with revisions, in the form get prints."`
+	Starting string `placeholder:"+1202" help:"List only numbers with this prefix."`
+	Limit    int    `default:"1000" help:"Maximum number of records to print, lowest number first. All matches are counted."`
+	JSON     bool   `name:"json" help:"Print JSON Lines in the same format as get, including revisions."`
 }
 
 // Run prints a line for each record that matches, in order of numbers, and how
@@ -33,12 +33,12 @@ func (c *listCmd) Run(ctx context.Context, s streams) error {
 	starting := ""
 	if c.Starting != "" {
 		if starting, err = e164.ReadPart(c.Starting); err != nil {
-			return badConfig{fmt.Errorf("--starting: %.40q is no beginning of a number, such as +1202", c.Starting)}
+			return badConfig{fmt.Errorf("--starting: %.40q is not a number prefix, such as +1202", c.Starting)}
 		}
 		starting = "+" + strings.TrimPrefix(starting, "+")
 	}
 	if c.Limit < 1 {
-		return badConfig{fmt.Errorf("--limit: %d is no number of lines", c.Limit)}
+		return badConfig{fmt.Errorf("--limit must be at least 1, not %d", c.Limit)}
 	}
 	store, done, err := c.open(ctx, s)
 	if err != nil {
@@ -69,10 +69,10 @@ func (c *listCmd) Run(ctx context.Context, s streams) error {
 	}
 	fmt.Fprint(s.Err, count(matched, "number"))
 	if matched > len(shown) {
-		fmt.Fprintf(s.Err, ", the first %d shown; --limit shows more", len(shown))
+		fmt.Fprintf(s.Err, ", showing the first %d; raise --limit to see more", len(shown))
 	}
 	if all == 0 {
-		fmt.Fprintf(s.Err, "; there is none at all in %s, an address and a prefix", store.Name())
+		fmt.Fprintf(s.Err, "; %s has no number records at all, so check the Redis address and key prefix", store.Name())
 	}
 	fmt.Fprintln(s.Err)
 	return bad.err()
@@ -110,10 +110,10 @@ func lineOf(n *routing.Number) string {
 }
 
 type watchCmd struct {
-	Numbers []string `arg:"" optional:"" name:"number" placeholder:"NUMBER" help:"Only these."`
+	Numbers []string `arg:"" optional:"" name:"number" placeholder:"NUMBER" help:"Numbers to watch (default: all)."`
 	RedisFlags
 	countryFlag
-	JSON bool `name:"json" help:"JSON Lines, in the form get prints; a deletion is {\"public_number\": ..., \"tombstone\": \"1\"}."`
+	JSON bool `name:"json" help:"Print JSON Lines in the same format as get. A deletion is {\"public_number\": ..., \"tombstone\": \"1\"}."`
 }
 
 // Run prints every write from now on as it is taken, until it is interrupted.
@@ -130,7 +130,7 @@ func (c *watchCmd) Run(ctx context.Context, s streams) error {
 	}
 	defer done()
 	w := &watcher{to: s.Out, json: c.JSON, only: only, last: make(map[e164.Number]routing.Number)}
-	ready := func() { fmt.Fprintln(s.Err, "watching; changes are printed as they come") }
+	ready := func() { fmt.Fprintln(s.Err, "watching for changes; press Ctrl-C to stop") }
 	for {
 		err := store.Watch(ctx, ready, w.change, func(err error) { fmt.Fprintln(s.Err, err) })
 		switch {

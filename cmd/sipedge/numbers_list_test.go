@@ -21,7 +21,7 @@ func TestNumbersList(t *testing.T) {
 		{[]string{"customer_assignment="}, three, "1 number\n"},
 		{[]string{"porting_state=draft"}, one + three, "2 numbers\n"},
 		{[]string{"porting_state=draft", "customer_assignment="}, three, "1 number\n"},
-		{[]string{"--limit", "1", "porting_state=draft"}, one, "2 numbers, the first 1 shown; --limit shows more\n"},
+		{[]string{"--limit", "1", "porting_state=draft"}, one, "2 numbers, showing the first 1; raise --limit to see more\n"},
 		{[]string{"--starting", "+12025550145"}, three, "1 number\n"},
 		{[]string{"--starting", "+44"}, "", "0 numbers\n"},
 		{[]string{"--starting", "1 (202) 555-0145"}, three, "1 number\n"},

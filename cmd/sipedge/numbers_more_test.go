@@ -41,7 +41,7 @@ func TestNumbersExportIsWhatImportReads(t *testing.T) {
 		if out, _, code := numbers(t, with(redis, "import", path)...); code != exitOK || !strings.Contains(out, "3 unchanged") {
 			t.Fatalf("%s: %d %s", name, code, out)
 		}
-		if out, _, code := numbers(t, with(redis, "diff", path)...); code != exitOK || !strings.Contains(out, "3 numbers, and the store says the same") {
+		if out, _, code := numbers(t, with(redis, "diff", path)...); code != exitOK || !strings.Contains(out, "3 numbers, no differences from Redis") {
 			t.Fatalf("%s: %d %s", name, code, out)
 		}
 		// An empty one gets it back as it was, an override that runs already included.
@@ -163,20 +163,20 @@ func TestNumbersDiffAndReconcile(t *testing.T) {
 	out, errs, code := numbers(t, with(redis, "diff", path)...)
 	want := "~ +12025550143: legacy_route is \"old\" in the store, \"new\" in the file\n" +
 		"~ +12025550144: routing_authority is \"speakops\" in the store, \"legacy\" in the file\n" +
-		"+ +12025550199: in the file, not in the store\n- +12025550145: in the store, not in the file\n"
+		"+ +12025550199: in the file, not in Redis\n- +12025550145: in Redis, not in the file\n"
 	if code != exitFailed || out != want || !strings.Contains(errs, "want.csv: 4 differences") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	out, errs, code = numbers(t, with(redis, "reconcile", "--dry-run", "--delete", path)...)
-	if code != exitFailed || !strings.HasPrefix(out, want) || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused; this was a dry run") ||
-		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be edited to legacy; a number changes hands by `cutoverctl flip`") {
+	if code != exitFailed || !strings.HasPrefix(out, want) || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused; dry run") ||
+		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be edited to legacy; to move a number to the other side, use `cutoverctl flip`") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	if again, _, _ := numbers(t, with(redis, "diff", path)...); again != want {
 		t.Fatalf("a dry run wrote something:\n%s", again)
 	}
 	out, errs, code = numbers(t, with(redis, "reconcile", path)...)
-	if code != exitFailed || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused in ") || !strings.Contains(out, "1 number in the store that the file does not have; left alone") {
+	if code != exitFailed || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused in ") || !strings.Contains(out, "kept 1 number found in Redis but not in the file") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	right := file(t, "right.csv", "public_number,routing_authority,legacy_route\n+12025550143,legacy,new\n+12025550144,speakops,\n+12025550199,legacy,\n")
@@ -200,23 +200,23 @@ func TestNumbersGetSetDelete(t *testing.T) {
 		code int
 		says string
 	}{
-		{[]string{"get", "+12025550199"}, exitFailed, "+12025550199: there is no record"},
+		{[]string{"get", "+12025550199"}, exitFailed, "+12025550199: no record found"},
 		{[]string{"get", "0123"}, exitConfig, `"0123" is `},
-		{[]string{"set", "+12025550144", "legacy_route=x", "--dry-run"}, exitOK, "+12025550144: updated; this was a dry run"},
+		{[]string{"set", "+12025550144", "legacy_route=x", "--dry-run"}, exitOK, "+12025550144: updated; dry run"},
 		{[]string{"set", "+12025550144", "legacy_route=x", "--revision", revision[1]}, exitOK, "+12025550144: updated"},
 		{[]string{"set", "+12025550144", "legacy_route=y", "--revision", revision[1]}, exitFailed, "conflict: expected revision " + revision[1]},
 		{[]string{"set", "+12025550144", "legacy_route=x"}, exitOK, "+12025550144: unchanged"},
 		{[]string{"set", "+12025550144", "routing_authority=legacy"}, exitFailed, "`cutoverctl flip`"},
 		{[]string{"set", "+12025550144", "override="}, exitOK, "updated"},
-		{[]string{"set", "+12025550144", "porting_state=draft"}, exitFailed, "porting_state cannot go from"},
+		{[]string{"set", "+12025550144", "porting_state=draft"}, exitFailed, "porting_state cannot change from"},
 		{[]string{"set", "+12025550144", "colour=red"}, exitConfig, `found field "colour", expected one of public_number`},
 		{[]string{"set", "+12025550144", "legacy_route"}, exitConfig, `found "legacy_route", expected an assignment`},
 		{[]string{"set", "+12025550150", "legacy_route=x"}, exitConfig, "routing_authority: found nothing, expected legacy, speakops or none"},
 		{[]string{"set", "+12025550150", "routing_authority=legacy"}, exitOK, "+12025550150: created"},
-		{[]string{"delete", "+12025550150", "--dry-run"}, exitOK, "+12025550150: deleted; this was a dry run"},
+		{[]string{"delete", "+12025550150", "--dry-run"}, exitOK, "+12025550150: deleted; dry run"},
 		{[]string{"delete", "+12025550150", "--revision", "7"}, exitFailed, "conflict: expected revision 7"},
-		{[]string{"delete", "+12025550150", "+12025550151"}, exitOK, "+12025550150: deleted\n+12025550151: was not there"},
-		{[]string{"get", "+12025550150"}, exitFailed, "there is no record"},
+		{[]string{"delete", "+12025550150", "+12025550151"}, exitOK, "+12025550150: deleted\n+12025550151: not found"},
+		{[]string{"get", "+12025550150"}, exitFailed, "no record found"},
 	} {
 		out, errs, code := numbers(t, with(redis, c.args...)...)
 		if code != c.code || !strings.Contains(out+errs, c.says) {
@@ -237,18 +237,18 @@ func TestNumbersReapply(t *testing.T) {
 	if _, errs, code := numbers(t, with(redis, "export", "--revisions", path)...); code != exitOK {
 		t.Fatal(errs)
 	}
-	if out, errs, code := numbers(t, with(redis, "reapply", path)...); code != exitOK || !strings.Contains(out, "0 created, 0 updated, 3 overruled") {
+	if out, errs, code := numbers(t, with(redis, "reapply", path)...); code != exitOK || !strings.Contains(out, "0 created, 0 updated, 3 skipped because Redis has newer records") {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
 	m.FlushAll()
-	if out, errs, code := numbers(t, with(redis, "reapply", path)...); code != exitOK || !strings.Contains(out, "3 created, 0 updated, 0 overruled") {
+	if out, errs, code := numbers(t, with(redis, "reapply", path)...); code != exitOK || !strings.Contains(out, "3 created, 0 updated, 0 skipped because Redis has newer records") {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
 	if out, errs, code := numbers(t, with(redis, "diff", file(t, "x.csv", "public_number,routing_authority,legacy_route\n+12025550143,legacy,old\n+12025550144,speakops,\n+12025550145,none,\n"))...); code != exitOK {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
 	without := file(t, "n.csv", "public_number,routing_authority\n+12025550143,legacy\n")
-	if _, errs, code := numbers(t, with(redis, "reapply", without)...); code != exitConfig || !strings.Contains(errs, ":2: revision: found nothing, expected the revision that was lost") {
+	if _, errs, code := numbers(t, with(redis, "reapply", without)...); code != exitConfig || !strings.Contains(errs, ":2: revision: found nothing, expected the revision of the lost record") {
 		t.Fatalf("%d %s", code, errs)
 	}
 }

@@ -16,7 +16,7 @@ import (
 
 // countryFlag belongs to numbers on the command line.
 type countryFlag struct {
-	Country string `placeholder:"US" help:"Of numbers without a country code, by its two letters."`
+	Country string `placeholder:"US" help:"Two-letter country for numbers without a country code."`
 }
 
 // numbers reads numbers and ranges as people write them.
@@ -35,7 +35,7 @@ func (c countryFlag) numbers(texts []string) ([]e164.Number, error) {
 }
 
 type getCmd struct {
-	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"Such as +12025550143, or a range: '+12025550100 - +12025550199'."`
+	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"Number or range, such as +12025550143 or '+12025550100 - +12025550199'."`
 	RedisFlags
 	countryFlag
 }
@@ -65,7 +65,7 @@ func (c *getCmd) Run(ctx context.Context, s streams) error {
 			return errors.Join(w.Flush(), err)
 		case !ok:
 			missing++
-			fmt.Fprintf(s.Err, "%s: there is no record\n", n)
+			fmt.Fprintf(s.Err, "%s: no record found\n", n)
 		default:
 			err = w.Write(&record)
 		}
@@ -76,17 +76,17 @@ func (c *getCmd) Run(ctx context.Context, s streams) error {
 	if err := w.Flush(); err != nil || missing == 0 {
 		return err
 	}
-	return fmt.Errorf("%d of %s not there", missing, count(len(all), "number"))
+	return fmt.Errorf("%d of %s not found", missing, count(len(all), "number"))
 }
 
 type setCmd struct {
-	Number string   `arg:"" placeholder:"NUMBER" help:"Such as +12025550143."`
-	Fields []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Such as legacy_route=old; without a value the field is cleared. A new number needs routing_authority."`
+	Number string   `arg:"" placeholder:"NUMBER" help:"Phone number, such as +12025550143."`
+	Fields []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Fields to set, such as legacy_route=old. An empty value clears the field. A new number requires routing_authority."`
 	RedisFlags
 	countryFlag
 	reasonFlag
-	Revision uint64 `help:"Only if the record is still at this revision, as get printed it."`
-	DryRun   bool   `help:"Say what would be done, and write nothing."`
+	Revision uint64 `help:"Write only if the record is still at this revision, as shown by get."`
+	DryRun   bool   `help:"Show what would change, without writing anything."`
 }
 
 // Run reads the record, then writes the fields given, unless someone else has
@@ -97,7 +97,7 @@ func (c *setCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if len(all) > 1 {
-		return badConfig{errors.New("set is for a single number; import writes many")}
+		return badConfig{errors.New("set accepts only one number; use sipedge numbers import for a range")}
 	}
 	store, done, err := c.open(ctx, s)
 	if err != nil {
@@ -133,7 +133,7 @@ func (c *setCmd) Run(ctx context.Context, s streams) error {
 	word := "unchanged"
 	switch {
 	case err != nil:
-		return fmt.Errorf("%w; it may or may not be written: look with get", err)
+		return fmt.Errorf("%w; the change may not have been written; check with sipedge numbers get", err)
 	case len(sum.Refused) > 0:
 		return fmt.Errorf("%w; nothing was written", sum.Refused[0].Err)
 	case sum.Created > 0:
@@ -147,19 +147,19 @@ func (c *setCmd) Run(ctx context.Context, s streams) error {
 func tell(s streams, dry bool, n e164.Number, word string) error {
 	end := ""
 	if dry {
-		end = "; this was a dry run, nothing was written"
+		end = "; dry run, nothing was written"
 	}
 	_, err := fmt.Fprintf(s.Out, "%s: %s%s\n", n, word, end)
 	return err
 }
 
 type deleteCmd struct {
-	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"Such as +12025550143, or a range."`
+	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"Number or range, such as +12025550143."`
 	RedisFlags
 	countryFlag
 	reasonFlag
-	Revision uint64 `help:"Only if the record is still at this revision; for a single number."`
-	DryRun   bool   `help:"Say what would be done, and write nothing."`
+	Revision uint64 `help:"Delete only if the record is still at this revision. Requires a single number."`
+	DryRun   bool   `help:"Show what would be deleted, without writing anything."`
 }
 
 // Run deletes each number that is there, unless it changes meanwhile. One that
@@ -170,7 +170,7 @@ func (c *deleteCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if c.Revision != 0 && len(all) > 1 {
-		return badConfig{errors.New("--revision: is for a single number")}
+		return badConfig{errors.New("--revision requires a single number")}
 	}
 	store, done, err := c.open(ctx, s)
 	if err != nil {
@@ -195,7 +195,7 @@ func (c *deleteCmd) delete(ctx context.Context, s streams, store *feed.Store, al
 		if c.Revision != 0 {
 			expect = feed.Expect(c.Revision)
 		}
-		word := "was not there"
+		word := "not found"
 		switch {
 		case c.Revision != 0 && (!ok || was.Revision != c.Revision):
 			return &feed.ConflictError{Number: n, Expected: expect, Current: was.Revision}
@@ -216,7 +216,7 @@ func (c *deleteCmd) delete(ctx context.Context, s streams, store *feed.Store, al
 }
 
 type reapplyCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"As for import, with the column revision: the revision that was lost."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts, with a revision column that holds each lost revision."`
 	RedisFlags
 	fileFlags
 	reasonFlag
@@ -245,7 +245,7 @@ func (c *reapplyCmd) Run(ctx context.Context, s streams) error {
 		counts, err = store.ReapplyAll(ctx, lost)
 		return err
 	})
-	if _, err := fmt.Fprintf(s.Out, "%s: %d created, %d updated, %d overruled by newer records\n",
+	if _, err := fmt.Fprintf(s.Out, "%s: %d created, %d updated, %d skipped because Redis has newer records\n",
 		name, counts[feed.Created], counts[feed.Updated], counts[feed.Overruled]); err != nil {
 		return err
 	}

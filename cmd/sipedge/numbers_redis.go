@@ -19,9 +19,9 @@ import (
 
 // RedisFlags says where number records live.
 type RedisFlags struct {
-	Config string `short:"c" type:"path" placeholder:"FILE" help:"The edge's YAML file, for its Redis; this or --redis." xor:"redis" required:""`
-	Redis  string `placeholder:"ADDR" help:"Redis as host:port or redis://user:password@host:port/db, in place of --config." xor:"redis" required:""`
-	Prefix string `default:"speakops" help:"Prefix of every key; only with --redis."`
+	Config string `short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file with the Redis settings. Either this or --redis is required." xor:"redis" required:""`
+	Redis  string `placeholder:"ADDR" help:"Redis address as host:port or redis://user:password@host:port/db, instead of --config." xor:"redis" required:""`
+	Prefix string `default:"speakops" help:"Redis key prefix. Used only with --redis."`
 }
 
 // open is the store, reached; done closes it.
@@ -34,7 +34,7 @@ func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, do
 	rdb, reader := redis.NewUniversalClient(t.writer), redis.NewUniversalClient(t.reader)
 	done = func() { _, _ = rdb.Close(), reader.Close() }
 	guard := &access.CommandGuard{Config: t.settings, Denied: func() {
-		fmt.Fprintln(s.Err, "warning: this Redis user may not read cutovers, so the two-person rule is applied by porting_state only; see sipedge manual redis")
+		fmt.Fprintln(s.Err, "warning: this Redis user cannot read cutovers, so the two-person rule is enforced only by porting_state; see sipedge manual redis")
 	}}
 	t.store.Guard = guard
 	if store, err = feed.NewStore(rdb, t.prefix, t.store); err == nil {
@@ -70,7 +70,7 @@ func (c *RedisFlags) target(s streams) (t target, err error) {
 		return t, err
 	}
 	if edge.Redis.Mode == "embedded" {
-		return t, badConfig{fmt.Errorf("%s: redis.mode embedded lives only inside `sipedge dev`; name a Redis that other programs can reach", c.Config)}
+		return t, badConfig{fmt.Errorf("%s: redis.mode: embedded works only with sipedge dev; configure an external Redis", c.Config)}
 	}
 	routes, err := edge.World()
 	if err != nil {
@@ -89,7 +89,7 @@ func (c *RedisFlags) target(s streams) (t target, err error) {
 }
 
 // badAddress says nothing of what --redis held: a password may be in it.
-var badAddress = badConfig{errors.New("--redis: wants an address like 127.0.0.1:6379 or redis://user:password@host:6379/0")}
+var badAddress = badConfig{errors.New("--redis: expected an address such as 127.0.0.1:6379 or redis://user:password@host:6379/0")}
 
 // redisAt reads --redis.
 func redisAt(address string) (*redis.UniversalOptions, error) {

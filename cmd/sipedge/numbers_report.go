@@ -29,11 +29,11 @@ func refusedIn(all []feed.Refusal) []*feed.RowError {
 		var conflict *feed.ConflictError
 		switch {
 		case errors.As(all[i].Err, &authority):
-			e.Column, e.Found, e.Expected = "routing_authority", authority.Asked, authority.Has+", as the record says; a number changes hands by `cutoverctl flip`"
+			e.Column, e.Found, e.Expected = "routing_authority", authority.Asked, authority.Has+" (the current value); to move a number to the other side, use `cutoverctl flip`"
 		case errors.As(all[i].Err, &transition):
-			e.Column, e.Found, e.Expected = "porting_state", transition.To, "what may follow "+transition.From+": "+transition.Reason
+			e.Column, e.Found, e.Expected = "porting_state", transition.To, "a valid next state after "+transition.From+": "+transition.Reason
 		case errors.As(all[i].Err, &conflict):
-			e.Column, e.Expected = "revision", "a record that nobody else has written meanwhile"
+			e.Column, e.Expected = "revision", "a record that has not changed since it was read"
 		}
 		rows[i] = e
 	}

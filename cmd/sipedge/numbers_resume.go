@@ -51,15 +51,15 @@ func (c *importCmd) begin(ctx context.Context, s streams, store *feed.Store, sum
 	switch text, err := os.ReadFile(note); {
 	case errors.Is(err, fs.ErrNotExist):
 	case err != nil:
-		return b, badConfig{fmt.Errorf("%s: the note of an interrupted import cannot be read: %w; nothing was written", note, err)}
+		return b, badConfig{fmt.Errorf("%s: cannot read the checkpoint of an interrupted import: %w; nothing was written", note, err)}
 	case json.Unmarshal(text, &before) != nil || before.Since == 0 || before.Operation == "":
-		fmt.Fprintf(s.Err, "%s: makes no sense and is replaced; the import begins anew\n", note)
+		fmt.Fprintf(s.Err, "%s: invalid checkpoint; starting the import over\n", note)
 	case c.Restart:
-		fmt.Fprintf(s.Err, "%s: the import that began at %s is forgotten; it begins anew\n", c.File, before.at())
+		fmt.Fprintf(s.Err, "%s: discarding the import that started at %s; starting over\n", c.File, before.at())
 	case before.SHA256 != b.SHA256 || before.Store != b.Store:
-		fmt.Fprintf(s.Err, "%s: the import that began at %s was of other contents or for another Redis; this one begins anew\n", c.File, before.at())
+		fmt.Fprintf(s.Err, "%s: the import that started at %s used different file contents or another Redis; starting over\n", c.File, before.at())
 	default:
-		fmt.Fprintf(s.Err, "%s: going on with the import that began at %s; what others have written since then is not overwritten (--restart begins anew)\n", c.File, before.at())
+		fmt.Fprintf(s.Err, "%s: resuming the import that started at %s; records changed by others since then are not overwritten (use --restart to start over)\n", c.File, before.at())
 		return before, nil
 	}
 	if c.DryRun {
@@ -70,7 +70,7 @@ func (c *importCmd) begin(ctx context.Context, s streams, store *feed.Store, sum
 		err = os.WriteFile(note, append(text, '\n'), 0o600)
 	}
 	if err != nil {
-		fmt.Fprintf(s.Err, "%s: cannot be written, so an import that is interrupted will begin anew: %v\n", note, err)
+		fmt.Fprintf(s.Err, "%s: cannot write the checkpoint, so this import cannot be resumed if interrupted: %v\n", note, err)
 	}
 	return b, nil
 }

@@ -43,7 +43,7 @@ func TestNumbersImportGoesOn(t *testing.T) {
 	}
 	b = begun{SHA256: "another", Store: m.Addr() + " speakops", Operation: "import-x", Since: since}
 	remember(func() {})
-	run("was of other contents or for another Redis; this one begins anew", exitOK)
+	run("used different file contents or another Redis; starting over", exitOK)
 	if out, errs, code := numbers(t, "set", "+12025550143", "customer_assignment=other", "--redis", m.Addr()); code != exitOK {
 		t.Fatal(out, errs)
 	}
@@ -52,14 +52,14 @@ func TestNumbersImportGoesOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	remember(func() { b.SHA256 = sum })
-	run("this was a dry run", exitFailed, "--dry-run")
+	run("dry run, nothing was written", exitFailed, "--dry-run")
 	run("somebody else changed the record", exitFailed)
 	remember(func() { b.Operation = "import-y" })
-	run("is forgotten; it begins anew", exitOK, "--restart")
+	run("discarding the import that started at", exitOK, "--restart")
 	if err := os.WriteFile(noteOf(path), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	run("makes no sense and is replaced", exitOK)
+	run("invalid checkpoint; starting the import over", exitOK)
 	if _, err := os.Stat(noteOf(path)); err == nil {
 		t.Error("the note stays")
 	}

@@ -47,10 +47,10 @@ func TestNumbersImport(t *testing.T) {
 		out   string
 		lines int
 	}{
-		{[]string{"--dry-run"}, "+ +12025550143: in the file, not in the store\n+ +12025550144: in the file, not in the store\n", 3},
-		{[]string{"--dry-run"}, ": 2 created, 0 unchanged, 0 updated, 0 refused; this was a dry run, nothing was written", 3},
+		{[]string{"--dry-run"}, "+ +12025550143: in the file, not in Redis\n+ +12025550144: in the file, not in Redis\n", 3},
+		{[]string{"--dry-run"}, ": 2 created, 0 unchanged, 0 updated, 0 refused; dry run, nothing was written", 3},
 		{nil, ": 2 created, 0 unchanged, 0 updated, 0 refused in ", 1},
-		{nil, ": 0 created, 2 unchanged, 0 updated, 0 refused; the store said all that already, nothing was written", 1},
+		{nil, ": 0 created, 2 unchanged, 0 updated, 0 refused; Redis is already up to date, nothing was written", 1},
 	} {
 		out, errs, code := numbers(t, append([]string{"import", path, "--redis", m.Addr()}, c.args...)...)
 		if code != exitOK || errs != "" || !strings.Contains(out, c.out) || strings.Count(out, "\n") != c.lines {
@@ -64,7 +64,7 @@ func TestNumbersImport(t *testing.T) {
 	}
 	flip := file(t, "flip.csv", "public_number,routing_authority\n+12025550143,speakops\n+12025550145,legacy\n")
 	out, errs, code := numbers(t, "import", flip, "--redis", "redis://"+m.Addr()+"/0")
-	if code != exitFailed || !strings.Contains(errs, "flip.csv:2: +12025550143: routing_authority is legacy and cannot be edited to speakops; a number changes hands by `cutoverctl flip`") ||
+	if code != exitFailed || !strings.Contains(errs, "flip.csv:2: +12025550143: routing_authority is legacy and cannot be edited to speakops; to move a number to the other side, use `cutoverctl flip`") ||
 		!strings.Contains(out, "1 created, 0 unchanged, 0 updated, 1 refused") {
 		t.Fatalf("code %d\n%s%s", code, out, errs)
 	}
@@ -74,7 +74,7 @@ func TestNumbersImportWritesNothingOfABadFile(t *testing.T) {
 	m := miniredis.RunT(t)
 	path := file(t, "n.csv", "public_number,routing_authority\n+12025550143,legacy\n0123,legacy\n")
 	out, errs, code := numbers(t, "import", path, "--redis", m.Addr())
-	if code != exitConfig || out != "" || !strings.Contains(errs, path+":3: public_number: ") || !strings.Contains(errs, "1 mistake; nothing was written") {
+	if code != exitConfig || out != "" || !strings.Contains(errs, path+":3: public_number: ") || !strings.Contains(errs, "1 error; nothing was written") {
 		t.Fatalf("code %d\n%s%s", code, out, errs)
 	}
 	if keys := m.Keys(); len(keys) != 0 {
@@ -99,7 +99,7 @@ func TestNumbersImportSaysThatRedisIsAway(t *testing.T) {
 	path := file(t, "n.csv", "public_number,routing_authority\n+12025550143,legacy\n")
 	out, errs, code := numbers(t, "import", path, "--redis", "127.0.0.1:1")
 	if code != exitFailed || out != "" || strings.Count(errs, "\n") != 1 ||
-		!strings.Contains(errs, "redis at 127.0.0.1:1: nothing listens there (connection refused); start redis-server, or correct the address; nothing was written") {
+		!strings.Contains(errs, "redis at 127.0.0.1:1: connection refused; start redis-server, or check the address; nothing was written") {
 		t.Fatalf("code %d\n%s%s", code, out, errs)
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 // serveCmd runs one edge until SIGTERM or SIGINT, then drains it.
 type serveCmd struct {
-	Config string `required:"" short:"c" type:"path" placeholder:"FILE" help:"The edge's YAML file."`
-	OnTerm string `enum:"drain,restart" default:"drain" placeholder:"WHAT" help:"What SIGTERM does: drain, or restart, which ends at once and leaves calls to the next run, as SIGUSR2 does. For supervisors that know one signal."`
+	Config string `required:"" short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file."`
+	OnTerm string `enum:"drain,restart" default:"drain" placeholder:"ACTION" help:"Action on SIGTERM: drain finishes calls first; restart exits immediately and leaves calls for the next process, like SIGUSR2. Use restart with supervisors that can send only one signal."`
 }
 
 // Run implements the command.
@@ -24,7 +24,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if cfg.Redis.Mode == "embedded" {
-		return badConfig{fmt.Errorf("%s: redis.mode: embedded is for sipedge dev; serve wants standalone, sentinel or cluster", c.Config)}
+		return badConfig{fmt.Errorf("%s: redis.mode: embedded works only with sipedge dev; serve requires standalone, sentinel or cluster", c.Config)}
 	}
 	if len(cfg.Edge.TokenKeys) == 0 {
 		cfg.Edge.TokenKeys = []configs.Secret{temporaryTokenKey()}

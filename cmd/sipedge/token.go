@@ -8,9 +8,9 @@ import (
 )
 
 type tokenCmd struct {
-	Name string `arg:"" placeholder:"NAME" help:"Whose it is; the name is in the log beside every change. One for each person."`
-	Role string `enum:"viewer,operator,approver" default:"viewer" placeholder:"ROLE" help:"viewer looks, operator changes, approver also approves cutovers (${default})."`
-	JSON bool   `help:"One JSON object with token and hash, for programs."`
+	Name string `arg:"" placeholder:"NAME" help:"Name of the token's owner, logged with every change. Create one token per person."`
+	Role string `enum:"viewer,operator,approver" default:"viewer" placeholder:"ROLE" help:"Role: viewer is read-only, operator can make changes, and approver can also approve cutovers (default: ${default})."`
+	JSON bool   `help:"Print the token and its hash as JSON."`
 }
 
 // Run makes a token. It is shown once and kept nowhere; the configuration holds
@@ -26,11 +26,11 @@ func (c *tokenCmd) Run(s streams) error {
 	if c.JSON {
 		return json.NewEncoder(s.Out).Encode(made)
 	}
-	_, err := fmt.Fprintf(s.Out, `token, for %s alone; it is not shown again:
+	_, err := fmt.Fprintf(s.Out, `Token for %s (keep it secret; it is shown only once):
 
   %s
 
-under admin.tokens of every edge, then reload (SIGHUP):
+Add this entry to admin.tokens on every edge, then reload with SIGHUP:
 
   - { name: %q, role: %s, hash: "%s" }
 `, c.Name, token, c.Name, c.Role, made.Hash)

@@ -6,7 +6,7 @@ import (
 )
 
 type versionCmd struct {
-	JSON bool `name:"json" help:"As JSON, for programs."`
+	JSON bool `name:"json" help:"Print as JSON."`
 }
 
 func (c *versionCmd) Run(s streams) error {

@@ -95,7 +95,7 @@ var names = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 func New(rdb redis.UniversalClient, prefix, edge string, o Options) (*Shares, error) {
 	for _, name := range []string{prefix, edge} {
 		if !names.MatchString(name) {
-			return nil, fmt.Errorf("shared: %.80q: want 1 to 64 letters, digits or any of _ . : -", name)
+			return nil, fmt.Errorf("shared: %.80q must be 1 to 64 letters, digits or any of _ . : -", name)
 		}
 	}
 	if o.Every <= 0 {
@@ -188,7 +188,7 @@ func (s *Shares) exchange(ctx context.Context, rows []*row) error {
 		return err
 	}
 	if len(got) != 3*len(rows) {
-		return fmt.Errorf("the script answered with %d numbers for %d trunks", len(got), len(rows))
+		return fmt.Errorf("the script returned %d values for %d trunks", len(got), len(rows))
 	}
 	now := time.Now()
 	s.mu.Lock()
@@ -239,9 +239,9 @@ func (s *Shares) tell(err error, trunks int) {
 	s.mu.Unlock()
 	switch {
 	case err != nil && !was:
-		s.o.Log.Warn("shared limits: redis is silent, every edge keeps its last share", "trunks", trunks, "error", err)
+		s.o.Log.Warn("shared limits: Redis is not responding; keeping the last share", "trunks", trunks, "error", err)
 	case err == nil && was:
-		s.o.Log.Info("shared limits: redis speaks again, shares move with demand", "trunks", trunks)
+		s.o.Log.Info("shared limits: Redis is responding again; rebalancing shares", "trunks", trunks)
 	}
 }
 

@@ -361,13 +361,13 @@ func TestGarbageInRedis(t *testing.T) {
 	if err := a.Report(ctx, a.doors()); err == nil || a.share() != before {
 		t.Errorf("a string in the hash's place: %v, share %+v, it was %+v", err, a.share(), before)
 	}
-	if n := strings.Count(a.log.String(), "keeps its last share"); n != 1 {
+	if n := strings.Count(a.log.String(), "keeping the last share"); n != 1 {
 		t.Errorf("said %d times", n)
 	}
 	rdb.Del(ctx, "speakops:{limits}:twilio-us")
 	rdb.HSet(ctx, "speakops:{limits}:twilio-us", "e:b", "nothing,like,numbers", "e:c", "", "born", "soon")
 	a.report(t)
-	if n := strings.Count(a.log.String(), "speaks again"); n != 1 {
+	if n := strings.Count(a.log.String(), "is responding again"); n != 1 {
 		t.Errorf("said %d times that it is back", n)
 	}
 }

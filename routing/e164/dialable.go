@@ -13,13 +13,13 @@ func (n Number) Dialable() error {
 	case code == nil && everyCountrys(n):
 		return nil
 	case code == nil:
-		return fmt.Errorf("no country has the code that %s begins with", n)
+		return fmt.Errorf("%s does not start with a valid country code", n)
 	case everywhere(national) || code.urgent(national):
-		return fmt.Errorf("%s is an emergency number behind a country code", n)
+		return fmt.Errorf("%s is a country code followed by an emergency number", n)
 	case !code.isPossible(national):
-		return fmt.Errorf("no number of country code %d has the form of %s", code.Code, n)
+		return fmt.Errorf("%s is not a valid number for country code %d", n, code.Code)
 	case code.Code == 1 && (national[3] < '2' || national[1] == '1' && national[2] == '1'):
-		return fmt.Errorf("%s breaks the form NXX-NXX-XXXX, in which N is 2 to 9 and no area code ends in 11", n)
+		return fmt.Errorf("%s does not match NXX-NXX-XXXX, where N is 2 to 9 and the area code does not end in 11", n)
 	}
 	return nil
 }

@@ -13,13 +13,13 @@ func TestDialable(t *testing.T) {
 		"+4930123456":   "",
 		"+80012345678":  "",
 		"+88213012345":  "",
-		"+1202555014":   "no number of country code 1",
-		"+120255501434": "no number of country code 1",
-		"+11025550143":  "no number of country code 1",
-		"+12020550143":  "breaks the form NXX-NXX-XXXX",
-		"+19115550143":  "breaks the form NXX-NXX-XXXX",
-		"+2105550143":   "no country has the code",
-		"+999999999":    "no country has the code",
+		"+1202555014":   "not a valid number for country code 1",
+		"+120255501434": "not a valid number for country code 1",
+		"+11025550143":  "not a valid number for country code 1",
+		"+12020550143":  "does not match NXX-NXX-XXXX",
+		"+19115550143":  "does not match NXX-NXX-XXXX",
+		"+2105550143":   "does not start with a valid country code",
+		"+999999999":    "does not start with a valid country code",
 	} {
 		n, err := Parse(number)
 		if err != nil {

@@ -16,7 +16,7 @@ import (
 type Number uint64
 
 // ErrNotE164 says that the input does not name a number of the form +[1-9] followed by 6 to 14 digits.
-var ErrNotE164 = errors.New("not an E.164 number: want + and 7 to 15 digits, the first not 0")
+var ErrNotE164 = errors.New("not an E.164 number (+ and 7 to 15 digits, not starting with 0)")
 
 // Parse reads the strict form "+12025550143" and nothing else.
 func Parse[T ~string | ~[]byte](s T) (Number, error) {

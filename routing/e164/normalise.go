@@ -14,12 +14,12 @@ type Dialled struct {
 
 // ErrNational says that the digits are no international number, and that the
 // plan does not explain them as a national one.
-var ErrNational = errors.New("not a number of the trunk's default_country, nor an international one")
+var ErrNational = errors.New("not an international number or a national number in the trunk's default_country")
 
 // ErrEmergency says that an emergency number was dialled: 112, 911, or one of the
 // plan's own, alone or behind a country calling code where that makes no public
 // number. Such a call must be refused loudly, for nobody here can take it.
-var ErrEmergency = errors.New("an emergency number, which this edge does not carry")
+var ErrEmergency = errors.New("an emergency number, which this edge does not route")
 
 // Normalise reads the user part of a sip: URI or the subscriber of a tel: URI,
 // parameters included, as written on the wire. It understands +, the plan's

@@ -27,11 +27,11 @@ const MaxSpan = 100_000
 // What is wrong with a text that means a number, beside ErrNotE164.
 var (
 	// ErrRounded says that a spreadsheet shows something else than the number.
-	ErrRounded = errors.New("a number that a spreadsheet has rounded or hidden: its last digits are lost")
+	ErrRounded = errors.New("a number whose last digits were rounded or hidden by a spreadsheet")
 	// ErrWhichCountry says that digits are national ones, and nobody said whose.
-	ErrWhichCountry = errors.New("a national number, and its country is not known")
+	ErrWhichCountry = errors.New("a national number with no country specified")
 	// ErrRange says that a range is backwards, too long, or of two kinds of numbers.
-	ErrRange = errors.New("no range of at most 100000 numbers, the lower one first")
+	ErrRange = errors.New("not a valid range (lower number first, at most 100,000 numbers)")
 )
 
 // ReadText reads a number or a range as people write them in lists, mails and

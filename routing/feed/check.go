@@ -110,7 +110,7 @@ func (f *Feed) listed(ctx context.Context, src *source) (of []found, err error) 
 			if n, _, ok := f.keys.number(key); ok {
 				of = append(of, found{key, n})
 			} else {
-				f.fault(&f.counts.garbage, &KeyError{key, "its name is no number of this partition"})
+				f.fault(&f.counts.garbage, &KeyError{key, "the key name is not a number in this partition"})
 			}
 		}
 		return nil
@@ -179,12 +179,12 @@ func (f *Feed) judge(ctx context.Context, src *source) error {
 			f.applyAhead(r)
 			ahead++
 		default:
-			f.fault(&f.counts.forged, &KeyError{of[i].key, "it was changed without a new revision, so edges that loaded it before and after disagree"})
+			f.fault(&f.counts.forged, &KeyError{of[i].key, "the record was changed without a new revision, so edges may have different versions of it"})
 		}
 	})
 	if lost+ahead > 0 {
 		f.counts.repairs.Add(1)
-		f.opts.Log.Warn("records were changed past the script: deleted or older ones are kept in memory and listed as lost, newer ones are taken",
+		f.opts.Log.Warn("records were modified directly in Redis; applying newer ones, and keeping deleted or older ones in memory as lost",
 			"lost_in_store", lost, "taken", ahead)
 	}
 	return err

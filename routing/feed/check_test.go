@@ -101,7 +101,7 @@ func TestRecordsChangedPastTheScriptAreFound(t *testing.T) {
 		t.Errorf("a forged record is believed: %+v", n)
 	}
 	rounds(2)
-	if st := f.Stats(); st.Lost != 2 || st.Forged == 0 || table.Len() != 301 || log.count("changed past the script") < 2 {
+	if st := f.Stats(); st.Lost != 2 || st.Forged == 0 || table.Len() != 301 || log.count("modified directly in Redis") < 2 {
 		t.Fatalf("%d numbers, %+v", table.Len(), st)
 	}
 

@@ -19,7 +19,7 @@ type Routes interface {
 }
 
 func destination(name string, at func(*routing.Number) *routing.Destination) field {
-	return field{name, "an E.164 number such as +12025550177, a SIP URI such as sip:pbx.example.com, or nothing",
+	return field{name, "an E.164 number such as +12025550177, a SIP URI such as sip:pbx.example.com, or an empty value",
 		func(n *routing.Number, s string) (err error) {
 			*at(n), err = parseDestination(s)
 			return err
@@ -174,7 +174,7 @@ func (s *Store) checkPath(n routing.PublicNumber, paths map[routing.PublicNumber
 		route, hint := &routing.Route{Authority: side.authority, Gateways: make([]routing.Gateway, 1)}, " (the routes are unknown without --config)"
 		if s.opts.Routes != nil {
 			if route = s.opts.Routes.Route(side.route, side.authority); route == nil || route.Authority != side.authority {
-				return &FieldError{side.field, fmt.Sprintf("needs a route, and %s has no route %s", side.authority, cmp.Or(side.route, "by default"))}
+				return &FieldError{side.field, fmt.Sprintf("requires a route, but %s has no route %s", side.authority, cmp.Or(side.route, "set as its default"))}
 			}
 			hint = " (route " + string(route.ID) + ")"
 		}

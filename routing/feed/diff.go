@@ -28,9 +28,9 @@ type FieldDifference struct{ Name, Store, File string }
 func (d *Difference) String() string {
 	switch {
 	case d.Row == nil:
-		return fmt.Sprintf("- %s: in the store, not in the file", d.Number)
+		return fmt.Sprintf("- %s: in Redis, not in the file", d.Number)
 	case d.Revision == 0:
-		return fmt.Sprintf("+ %s: in the file, not in the store", d.Number)
+		return fmt.Sprintf("+ %s: in the file, not in Redis", d.Number)
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "~ %s:", d.Number)
@@ -38,7 +38,7 @@ func (d *Difference) String() string {
 		if i > 0 {
 			b.WriteByte(',')
 		}
-		fmt.Fprintf(&b, " %s is %s in the store, %s in the file", f.Name, f.Store, f.File)
+		fmt.Fprintf(&b, " %s is %s in Redis, %s in the file", f.Name, f.Store, f.File)
 	}
 	return b.String()
 }
@@ -184,7 +184,7 @@ func (s *Store) numbers(ctx context.Context, bad func(error)) (all []routing.Pub
 				if n, _, ok := s.keys.number(key); ok {
 					all = append(all, n)
 				} else {
-					bad(&KeyError{key, "its name is no number of this partition"})
+					bad(&KeyError{key, "the key name is not a number in this partition"})
 				}
 			}
 			mu.Unlock()
@@ -218,7 +218,7 @@ func readPage(ctx context.Context, rdb redis.UniversalClient, of []found, each f
 		fields, err := cmd.Result()
 		switch {
 		case err != nil && wrongType(err):
-			each(i, nil, &KeyError{of[i].key, "it is not a hash"})
+			each(i, nil, &KeyError{of[i].key, "the value is not a hash"})
 		case err != nil:
 			return err
 		case len(fields) == 0:

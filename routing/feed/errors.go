@@ -32,14 +32,14 @@ func (e *ConflictError) Error() string {
 		if e.Gone {
 			did = "deleted"
 		}
-		return fmt.Sprintf("%s: conflict: somebody else %s the record at %s, after this began at %s; it was not overwritten: look at it, then write it anew if it should still be so",
+		return fmt.Sprintf("%s: conflict: another writer %s the record at %s, after this operation started at %s; it was not overwritten; review the record and retry if the change is still needed",
 			e.Number, did, spellInstant(strconv.FormatUint(e.Current, 10)), spellInstant(strconv.FormatUint(e.Since, 10)))
 	}
 	is := "there is no record"
 	if e.Current != 0 {
 		is = fmt.Sprintf("the record is at revision %d", e.Current)
 	}
-	return fmt.Sprintf("%s: conflict: expected %s, but %s; read it again", e.Number, e.Expected, is)
+	return fmt.Sprintf("%s: conflict: expected %s, but %s; reload the record and retry", e.Number, e.Expected, is)
 }
 
 // AuthorityError refuses to edit routing_authority of an existing number: calls
@@ -50,7 +50,7 @@ type AuthorityError struct {
 }
 
 func (e *AuthorityError) Error() string {
-	return fmt.Sprintf("%s: routing_authority is %s and cannot be edited to %s; a number changes hands by `cutoverctl flip`",
+	return fmt.Sprintf("%s: routing_authority is %s and cannot be edited to %s; to move a number to the other side, use `cutoverctl flip`",
 		e.Number, show(e.Has), show(e.Asked))
 }
 
@@ -70,14 +70,14 @@ type OperationError struct {
 }
 
 func (e *OperationError) Error() string {
-	return fmt.Sprintf("%s: operation %.80q was used before with other contents; use a new id for a new change", e.Number, e.Operation)
+	return fmt.Sprintf("%s: operation ID %.80q was already used for a different change; use a new ID", e.Number, e.Operation)
 }
 
 // KeyError says that a key in the store does not hold what belongs there.
 type KeyError struct{ Key, Problem string }
 
 func (e *KeyError) Error() string {
-	return fmt.Sprintf("redis key %.120q: %s; someone else wrote it: look at it, then repair or delete it", e.Key, e.Problem)
+	return fmt.Sprintf("redis key %.120q: %s; another program wrote this key, so inspect it and then repair or delete it", e.Key, e.Problem)
 }
 
 // AwayError says that the store does not answer, or answers that it cannot.
@@ -102,11 +102,11 @@ func adviceOnSentinel(err error) string {
 	var dial *net.OpError
 	switch {
 	case errors.Is(err, redis.Nil):
-		return "redis: no Sentinel knows a master of that name; correct redis.sentinel_master: SENTINEL MASTERS lists the names"
+		return "redis: no Sentinel monitors a master with that name; check redis.sentinel_master against the output of SENTINEL MASTERS"
 	case errors.Is(err, syscall.ECONNREFUSED) && errors.As(err, &dial) && dial.Addr != nil:
-		return fmt.Sprintf("redis at %s, a Sentinel or the master that it names: nothing listens there (connection refused); start it, or correct redis.addresses", dial.Addr)
+		return fmt.Sprintf("redis at %s (a Sentinel or its master): connection refused; start the server, or check redis.addresses", dial.Addr)
 	case redis.HasErrorPrefix(err, "NOAUTH"), redis.HasErrorPrefix(err, "WRONGPASS"):
-		return "redis: the Sentinels or their master want another user name or password; correct redis.sentinel_username and redis.sentinel_password, or redis.username and redis.password"
+		return "redis: authentication with the Sentinels or their master failed; check redis.sentinel_username and redis.sentinel_password, or redis.username and redis.password"
 	}
 	return ""
 }
@@ -129,43 +129,43 @@ func advice(err error) string {
 	var moved *MovedError
 	switch {
 	case errors.As(err, &succeeded):
-		return "it calls itself master, but another one has taken its place, so what it says may be old: stop it or make it a replica, and name the master; if it is the right one after all, restart this edge"
+		return "the server reports that it is the master, but it has been replaced, so its data may be stale; stop it or make it a replica, and connect to the current master; if this server is the correct master, restart this edge"
 	case errors.As(err, &moved):
 		return moved.Error()
 	case errors.As(err, &demoted):
-		return fmt.Sprintf("it is a replica of %.80s, no master; what it says may be old: name the master, or wait for Sentinel to", demoted.Master)
+		return fmt.Sprintf("the server is a replica of %.80s, so its data may be stale; connect to the master, or wait for Sentinel to report it", demoted.Master)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return "nothing listens there (connection refused); start redis-server, or correct the address"
+		return "connection refused; start redis-server, or check the address"
 	case errors.As(err, &certificate):
-		return fmt.Sprintf("its certificate is not believed (%.200s); name the CA that signed it in redis.tls.ca, or for a rediss:// address in SSL_CERT_FILE, and the server as the certificate does", certificate.Err)
+		return fmt.Sprintf("the server's certificate is not trusted (%.200s); set its CA in redis.tls.ca (or in SSL_CERT_FILE for a rediss:// address), and use the host name in the certificate", certificate.Err)
 	case errors.As(err, &dns):
-		return fmt.Sprintf("the name %.80q cannot be resolved; correct the address", dns.Name)
+		return fmt.Sprintf("cannot resolve %.80q; check the address", dns.Name)
 	case is("NOAUTH"), is("WRONGPASS"), strings.Contains(text, "invalid username-password"):
-		return "it wants another user name or password; correct redis.username and redis.password, or make that user on this server: Redis replicates none, and forgets at a restart what was not saved"
+		return "authentication failed; check redis.username and redis.password, or create the user on this server (Redis does not replicate ACL users, and loses unsaved ones on restart)"
 	case is("NOINFO"):
-		return fmt.Sprintf("scripts may not ask it INFO replication (%.120s), so edges could not tell it from a store that took its place, and take no calls; Redis Cloud and Redis Software are like that: use a Redis or Valkey server of your own, or where only this user may not, grant it +info", strings.TrimPrefix(text, "NOINFO "))
+		return fmt.Sprintf("scripts cannot run INFO replication (%.120s), so edges cannot detect a failover and will not accept calls; grant this user +info, or use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow it)", strings.TrimPrefix(text, "NOINFO "))
 	case is("MOVED"), is("CROSSSLOT"):
-		return "it is a node of a Redis Cluster; write redis.mode: cluster"
+		return "the server is a Redis Cluster node; set redis.mode: cluster"
 	case strings.Contains(text, "cluster support disabled"):
-		return "it is no Redis Cluster; write redis.mode: standalone or sentinel"
+		return "the server is not a Redis Cluster; set redis.mode to standalone or sentinel"
 	case strings.Contains(text, "unknown command"):
-		return fmt.Sprintf("it lacks a command that is needed (%.120s): some managed stores do, and rename-command in redis.conf; use a Redis or Valkey server that has it", text)
+		return fmt.Sprintf("a required command is unavailable (%.120s); it may be disabled by a managed service or by rename-command in redis.conf; use a Redis or Valkey server that supports it", text)
 	case is("NOPERM"):
-		return fmt.Sprintf("this user may not do that (%.120s); grant it, or use another user; the manual (sipedge manual redis) says how users for edges (which need +info), operators and importers are made", text)
+		return fmt.Sprintf("permission denied (%.120s); grant the permission or use another user; sipedge manual redis lists the ACL rules for edges (which need +info), operators and importers", text)
 	case is("READONLY"):
-		return "it is a replica and takes no writes; name the master"
+		return "the server is a read-only replica; connect to the master"
 	case is("TRYAGAIN"):
-		return "a slot is moving to another node; try again in a moment"
+		return "a slot is migrating to another node; try again shortly"
 	case is("LOADING"):
-		return "it is still loading its data; try again in a moment"
+		return "the server is still loading its data; try again shortly"
 	case is("OOM"):
-		return "its memory is full; raise maxmemory (its policy must be noeviction)"
+		return "the server is out of memory; raise maxmemory (maxmemory-policy must stay noeviction)"
 	case is("MISCONF"), is("NOREPLICAS"), is("CLUSTERDOWN"), is("MASTERDOWN"):
-		return fmt.Sprintf("it takes no writes now (%.160s)", text)
+		return fmt.Sprintf("the server is not accepting writes (%.160s)", text)
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return "it does not answer in time; see whether it runs and whether the network lets us through"
+		return "timed out; check that the server is running and reachable from this host"
 	}
-	return fmt.Sprintf("%.200s; see whether it runs", text)
+	return fmt.Sprintf("%.200s; check that the server is running", text)
 }
 
 // Reach asks the store for a sign of life, at most for the time given. The error
@@ -192,7 +192,7 @@ func Reach(ctx context.Context, rdb redis.UniversalClient, within time.Duration)
 // what people are told.
 const (
 	bySentinel    = "FailoverClient"
-	sentinelNames = "the master that Sentinel names"
+	sentinelNames = "the Sentinel master"
 )
 
 // Address is where a client looks for its store, for people to read.

@@ -67,14 +67,14 @@ func TestTroubleWithSentinelIsNamed(t *testing.T) {
 	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{nobody}}); !strings.Contains(says, "redis at "+nobody+", a Sentinel") {
 		t.Errorf("no Sentinel: %s", says)
 	}
-	if says := reach(redis.FailoverOptions{MasterName: "others", SentinelAddrs: []string{sentinel}}); !strings.Contains(says, "correct redis.sentinel_master") {
+	if says := reach(redis.FailoverOptions{MasterName: "others", SentinelAddrs: []string{sentinel}}); !strings.Contains(says, "check redis.sentinel_master") {
 		t.Errorf("another name: %s", says)
 	}
 	asked := client(t, sentinel)
 	if err := asked.Do(context.Background(), "ACL", "SETUSER", "default", "resetpass", ">secret").Err(); err != nil {
 		t.Fatal(err)
 	}
-	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{sentinel}}); !strings.Contains(says, "correct redis.sentinel_username and redis.sentinel_password") {
+	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{sentinel}}); !strings.Contains(says, "check redis.sentinel_username and redis.sentinel_password") {
 		t.Errorf("a Sentinel with a password: %s", says)
 	}
 }

@@ -185,7 +185,7 @@ func (f *Feed) Age() time.Duration {
 func (f *Feed) Stale(max time.Duration) bool { return f.Age() > max }
 
 // ErrFollowed says that Follow runs already.
-var ErrFollowed = errors.New("feed: already followed")
+var ErrFollowed = errors.New("feed: already running")
 
 // maxFaults bounds the list of faults kept for people to read.
 const maxFaults = 64
@@ -279,7 +279,7 @@ func (f *Feed) fault(count *atomic.Uint64, err *KeyError) {
 		return // a store full of garbage must not fill the log
 	}
 	f.faultLogged = time.Now()
-	f.opts.Log.Error("number record cannot be read; what was known before is kept", "error", err)
+	f.opts.Log.Error("cannot read number record; keeping the previous version", "error", err)
 }
 
 // apply puts one record or entry into the table; its revision decides.

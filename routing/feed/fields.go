@@ -57,10 +57,10 @@ type field struct {
 
 // vocabulary is every field that may be written, in the order of put.lua.
 var vocabulary = []field{
-	{fieldNumberType, "local, mobile, toll_free or nothing",
+	{fieldNumberType, "local, mobile, toll_free or an empty value",
 		func(n *routing.Number, s string) (err error) { n.NumberType, err = routing.ParseNumberType(s); return },
 		func(n *routing.Number) string { return n.NumberType.String() }, word},
-	{fieldPortingState, "a porting state, or nothing to leave it as it is",
+	{fieldPortingState, "a porting state, or an empty value to keep the current one",
 		func(n *routing.Number, s string) (err error) {
 			n.PortingState, err = routing.ParsePortingState(s)
 			return
@@ -77,7 +77,7 @@ var vocabulary = []field{
 	text("losing_provider", func(n *routing.Number) *routing.ProviderID { return &n.LosingProvider }, routing.ParseName),
 	text("underlying_carrier", func(n *routing.Number) *routing.CarrierID { return &n.UnderlyingCarrier }, routing.ParseName),
 	text(fieldCustomer, func(n *routing.Number) *routing.CustomerID { return &n.CustomerAssignment }, routing.ParseName),
-	{fieldLRN, "an E.164 number such as +12025550000, or nothing",
+	{fieldLRN, "an E.164 number such as +12025550000, or an empty value",
 		func(n *routing.Number, s string) error {
 			if s != "" {
 				if _, err := e164.Parse(s); err != nil {
@@ -137,7 +137,7 @@ func text[T ~string](name string, at func(*routing.Number) *T, tidy func(string)
 }
 
 func instant(name string, at func(*routing.Number) *time.Time) field {
-	return field{name, "an instant such as 2026-03-01T10:00:00Z",
+	return field{name, "a timestamp such as 2026-03-01T10:00:00Z",
 		func(n *routing.Number, s string) error {
 			if s == "" {
 				*at(n) = time.Time{}
@@ -145,7 +145,7 @@ func instant(name string, at func(*routing.Number) *time.Time) field {
 			}
 			us, err := strconv.ParseInt(s, 10, 64)
 			if err != nil || us <= 0 {
-				return fmt.Errorf("%.40q is not a count of microseconds since 1970", s)
+				return fmt.Errorf("%.40q is not a Unix time in microseconds", s)
 			}
 			*at(n) = time.UnixMicro(us).UTC()
 			return nil
@@ -169,7 +169,7 @@ func printable(s string) error {
 	}
 	for _, r := range s {
 		if (r < ' ' || r > '~') && !unicode.IsPrint(r) {
-			return &TextError{fmt.Sprintf("%s, which holds a character that cannot be printed (%U)", quoted(s), r)}
+			return &TextError{fmt.Sprintf("%s, which contains a nonprintable character (%U)", quoted(s), r)}
 		}
 	}
 	return nil
@@ -180,7 +180,7 @@ func printable(s string) error {
 type TextError struct{ Found string }
 
 func (e *TextError) Error() string {
-	return fmt.Sprintf("%s; at most %d bytes of printable UTF-8 are expected", e.Found, maxValue)
+	return fmt.Sprintf("%s; expected at most %d bytes of printable UTF-8", e.Found, maxValue)
 }
 
 var errMissing = errors.New("is missing")

@@ -12,7 +12,7 @@ import (
 
 // errAgain ends a visit that has to begin anew at once: partitions must be
 // scanned, or can no longer be read together with the others.
-var errAgain = errors.New("partitions must be looked at anew")
+var errAgain = errors.New("partitions must be checked again")
 
 // Follow keeps the table in step until ctx ends, then returns nil. A store that
 // is away, loading or unreadable is tried again, with pauses that double up to
@@ -58,9 +58,9 @@ func (f *Feed) isAway(err error) {
 	if f.away == nil {
 		away := &AwayError{Address(f.rdb), err}
 		if f.asOf.Load() != nil {
-			f.opts.Log.Error("numbers cannot be followed; decisions go on from memory", "error", away, "age", f.Age())
+			f.opts.Log.Error("cannot sync numbers from Redis; routing from memory", "error", away, "age", f.Age())
 		} else {
-			f.opts.Log.Error("numbers cannot be loaded; calls are refused until they are", "error", away)
+			f.opts.Log.Error("cannot load numbers from Redis; refusing calls until they are loaded", "error", away)
 		}
 	}
 	f.away = &AwayError{Address(f.rdb), err}
@@ -70,7 +70,7 @@ func (f *Feed) isBack() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.away != nil {
-		f.opts.Log.Info("numbers are followed again", "redis", Address(f.rdb), "numbers", f.table.Len())
+		f.opts.Log.Info("number sync resumed", "redis", Address(f.rdb), "numbers", f.table.Len())
 		f.away = nil
 	}
 }
@@ -234,7 +234,7 @@ func (f *Feed) confirm() {
 	}
 	if !f.Loaded() { // after Freshness: who has waited takes calls at once
 		close(f.loaded)
-		f.opts.Log.Info("numbers are loaded", "redis", Address(f.rdb), "numbers", f.table.Len())
+		f.opts.Log.Info("numbers loaded", "redis", Address(f.rdb), "numbers", f.table.Len())
 	}
 	f.isBack()
 }

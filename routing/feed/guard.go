@@ -65,12 +65,12 @@ func approvalProblem(detail string) string {
 	rule, value, _ := strings.Cut(detail, " ")
 	switch rule {
 	case "side":
-		return fmt.Sprintf("it was last held by %s, so giving it to the other side needs a cutover or a second person", value)
+		return fmt.Sprintf("the number was last held by %s, so assigning it to the other side requires a cutover or a second person's approval", value)
 	case "path":
-		return fmt.Sprintf("it is in %s, so changing a route or destination needs a second person", describeCutover(value))
+		return fmt.Sprintf("the number is in %s, so changing a route or destination requires a second person's approval", describeCutover(value))
 	}
 	limit, _ := time.ParseDuration(value + "us")
-	return fmt.Sprintf("an override longer than cutover.override_max (%s) needs a second person", limit)
+	return fmt.Sprintf("an override longer than cutover.override_max (%s) requires a second person's approval", limit)
 }
 
 // Unguarded returns a Store without the Guard, for writing back records that the edges already

@@ -184,7 +184,7 @@ func (s *Store) RestoreHistory(ctx context.Context, page map[string]string) (add
 // Describe summarizes the entry in one line, without its author and time.
 func (e *HistoryEntry) Describe() string {
 	if e.Outcome == Unrecorded {
-		return "changed without a history entry: by an earlier release, or the entry is no longer kept"
+		return "changed without a history entry (written by an earlier release, or the entry has expired)"
 	}
 	var changes []string
 	for _, c := range e.Changes {

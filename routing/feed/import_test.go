@@ -105,34 +105,34 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 	const head = "public_number,routing_authority\n"
 	long := strings.Repeat("x", 300)
 	for _, c := range []struct{ name, text, want string }{
-		{"n.csv", "", "n.csv:1: found an empty file, expected a first line that names the columns: public_number, number_type, "},
-		{"n.csv", "public_number,authority\n", `n.csv:1: found column "authority", expected routing_authority, who may carry a call, which is taken by its own name only`},
+		{"n.csv", "", "n.csv:1: found an empty file, expected a header row with column names: public_number, number_type, "},
+		{"n.csv", "public_number,authority\n", `n.csv:1: found column "authority", expected the exact heading routing_authority, because this column controls routing`},
 		{"n.csv", "public_number,routing_authority,public_number\n", "n.csv:1: found column public_number twice, expected it once"},
 		{"n.csv", "public_number\n+12025550143\n", "n.csv:1: found no column routing_authority, expected it among"},
-		{"n.csv", head + "2025550143,legacy\n", `n.csv:2: public_number: found "2025550143", expected an E.164 number that can be dialled: + and 7 to 15 digits`},
+		{"n.csv", head + "2025550143,legacy\n", `n.csv:2: public_number: found "2025550143", expected a dialable E.164 number (+ and 7 to 15 digits`},
 		{"n.csv", head + "sip:+12025550143@example.com,legacy\n", `n.csv:2: public_number: found "sip:+12025550143@example.com", expected an E.164`},
 		{"n.csv", head + "(202) 555-0143,legacy\n", `n.csv:2: public_number: found "(202) 555-0143", expected an E.164`},
-		{"n.csv", head + "1.2025550143E+10,legacy\n", `n.csv:2: public_number: found "1.2025550143E+10", expected the number itself: the spreadsheet has rounded`},
+		{"n.csv", head + "1.2025550143E+10,legacy\n", `n.csv:2: public_number: found "1.2025550143E+10", expected the full number; the spreadsheet rounded`},
 		{"n.csv", head + "+1911,legacy\n", `n.csv:2: public_number: found "+1911", expected`},
-		{"n.csv", head + "+1202555014,legacy\n", `n.csv:2: public_number: found "+1202555014", expected a number that can be dialled; no number of country code 1 has the form`},
-		{"n.csv", head + "+12020550143,legacy\n", `n.csv:2: public_number: found "+12020550143", expected a number that can be dialled; +12020550143 breaks the form NXX-NXX-XXXX`},
-		{"n.csv", head + "+2105550143,legacy\n", `n.csv:2: public_number: found "+2105550143", expected a number that can be dialled; no country`},
+		{"n.csv", head + "+1202555014,legacy\n", `n.csv:2: public_number: found "+1202555014", expected a dialable number; +1202555014 is not a valid number for country code 1`},
+		{"n.csv", head + "+12020550143,legacy\n", `n.csv:2: public_number: found "+12020550143", expected a dialable number; +12020550143 does not match NXX-NXX-XXXX`},
+		{"n.csv", head + "+2105550143,legacy\n", `n.csv:2: public_number: found "+2105550143", expected a dialable number; +2105550143 does not start with a valid country code`},
 		{"n.csv", head + "\n+12025550143,legcy\n", `n.csv:3: routing_authority: found "legcy", expected one of none, legacy, speakops`},
 		{"n.csv", head + "+12025550143,\n", "n.csv:2: routing_authority: found nothing, expected legacy, speakops or none"},
-		{"n.csv", head + "+12025550143\n", "n.csv:2: found 1 columns, expected 2, as in the head line"},
-		{"n.csv", head + "+12025550143,legacy\n+12025550143,legacy\n", "n.csv:3: public_number: found +12025550143, which is on line 2 already, expected each number once"},
+		{"n.csv", head + "+12025550143\n", "n.csv:2: found 1 column, expected 2, as in the header row"},
+		{"n.csv", head + "+12025550143,legacy\n+12025550143,legacy\n", "n.csv:3: public_number: found +12025550143, which is already on line 2, expected each number once"},
 		{"n.csv", head + "+12025550143,\"legacy\n", "n.csv:"},
 		{"n.csv", "public_number,routing_authority,customer_assignment\n+12025550143,legacy," + long + "\n", "n.csv:2: customer_assignment: found 300 bytes, expected at most 256 bytes of printable UTF-8"},
-		{"n.csv", "public_number,routing_authority,customer_assignment\n+12025550143,legacy,a\x07b\n", `n.csv:2: customer_assignment: found "a\ab", which holds a character that cannot be printed (U+0007), expected`},
+		{"n.csv", "public_number,routing_authority,customer_assignment\n+12025550143,legacy,a\x07b\n", `n.csv:2: customer_assignment: found "a\ab", which contains a nonprintable character (U+0007), expected`},
 		{"n.csv", "public_number,routing_authority,lrn\n+12025550143,legacy,123\n", `n.csv:2: lrn: found "123", expected an E.164 number such as +12025550000`},
-		{"n.csv", "public_number,routing_authority,revision\n+12025550143,legacy,x\n", `n.csv:2: revision: found "x", expected a revision as an export shows it`},
+		{"n.csv", "public_number,routing_authority,revision\n+12025550143,legacy,x\n", `n.csv:2: revision: found "x", expected a revision from an export`},
 		{"n.csv", "public_number,routing_authority,number_type\n+12025550143,legacy,toll_free\n", "n.csv:2: number_type: found toll_free for +12025550143, expected local or mobile"},
 		{"n.csv", "public_number,routing_authority,number_type\n+18005550143,legacy,local\n", "n.csv:2: number_type: found local for +18005550143, expected toll_free"},
 		{"n.csv", "public_number,routing_authority,number_type,lrn\n+18005550143,legacy,toll_free,+12025550000\n", `n.csv:2: lrn: found "+12025550000" for a toll_free number, expected nothing`},
 		{"n.csv", "public_number,routing_authority,number_type,porting_state\n+18005550143,legacy,toll_free,foc_confirmed\n", "n.csv:2: porting_state: found foc_confirmed for a toll_free number, expected a state"},
-		{"n.csv", "public_number,routing_authority,override\n+12025550143,legacy,block\n", "n.csv:2: override: found override block: reason is missing"},
-		{"n.csv", "public_number,routing_authority,override_until\n+12025550143,legacy,\n", "n.csv:2: override: found nothing beside other columns of an override, expected force_legacy"},
-		{"n.csv", "public_number,routing_authority,override,override_until,override_reason,override_author\n+12025550143,legacy,block,tomorrow,r,a\n", `n.csv:2: override_until: found "tomorrow", expected an instant such as 2026-03-01T10:00:00Z`},
+		{"n.csv", "public_number,routing_authority,override\n+12025550143,legacy,block\n", "n.csv:2: override: found block override with no reason or author or expiry (until), expected force_legacy"},
+		{"n.csv", "public_number,routing_authority,override_until\n+12025550143,legacy,\n", "n.csv:2: override: found nothing, but other override columns are present, expected force_legacy"},
+		{"n.csv", "public_number,routing_authority,override,override_until,override_reason,override_author\n+12025550143,legacy,block,tomorrow,r,a\n", `n.csv:2: override_until: found "tomorrow", expected a timestamp such as 2026-03-01T10:00:00Z`},
 		{"n.jsonl", "7\n", `n.jsonl:1: found "7", expected one JSON object`},
 		{"n.jsonl", `{"public_number": true, "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found true, expected a string"},
 		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy", "loosing_provider": {"a": 1}}`, `n.jsonl:1: found key "loosing_provider", expected losing_provider; say which`},
@@ -298,7 +298,7 @@ func TestImportStopsAtAFullStore(t *testing.T) {
 	rdb.ConfigSet(ctx, "maxmemory", "1")
 	_, err := s.Import(ctx, rows(t, "n.csv", "public_number,routing_authority\n+12025550143,legacy\n"), ImportOptions{})
 	var away *AwayError
-	if !errors.As(err, &away) || !strings.Contains(err.Error(), "memory is full") {
+	if !errors.As(err, &away) || !strings.Contains(err.Error(), "out of memory") {
 		t.Fatalf("%v", err)
 	}
 	rdb.ConfigSet(ctx, "maxmemory", "0")
@@ -374,7 +374,7 @@ func TestNamesAndWordsAsPeopleWriteThem(t *testing.T) {
 		t.Errorf("%+v %v", got, err)
 	}
 	_, err = ReadRows(strings.NewReader("public_number,routing_authority,losing_provider\n+12025550143,legacy,#N/A\n"), "n.csv")
-	if err == nil || !strings.Contains(err.Error(), `n.csv:2: losing_provider: found "#N/A", an error of a spreadsheet, not a name`) {
+	if err == nil || !strings.Contains(err.Error(), `n.csv:2: losing_provider: found "#N/A", a spreadsheet error value, not a name`) {
 		t.Error(err)
 	}
 }

@@ -55,7 +55,7 @@ var prefixForm = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
 func newKeys(prefix string) (*keys, error) {
 	if !prefixForm.MatchString(prefix) {
-		return nil, fmt.Errorf("redis prefix %.80q: want 1 to 64 letters, digits or any of _ . : -", prefix)
+		return nil, fmt.Errorf("redis prefix %.80q must be 1 to 64 letters, digits or any of _ . : -", prefix)
 	}
 	k := &keys{prefix: prefix}
 	for p := range k.tags {

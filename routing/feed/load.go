@@ -47,7 +47,7 @@ func (l *loader) take(ctx context.Context, of found) error {
 		return err
 	}
 	if !whole {
-		s.bad(&s.feed.counts.garbage, of, fmt.Sprintf("it is larger than %d bytes", wireBuffer))
+		s.bad(&s.feed.counts.garbage, of, fmt.Sprintf("the value is larger than %d bytes", wireBuffer))
 		return nil
 	}
 	return l.learn(ctx, of, strings.Clone(reply)) // of which something will be kept
@@ -63,7 +63,7 @@ func (l *loader) learn(ctx context.Context, of found, reply string) error {
 		var err error
 		switch fields, err = l.rdb.HGetAll(ctx, of.key).Result(); {
 		case err != nil && wrongType(err):
-			s.bad(&s.feed.counts.wrongType, of, "it is not a hash")
+			s.bad(&s.feed.counts.wrongType, of, "the value is not a hash")
 			return nil
 		case err != nil:
 			return err

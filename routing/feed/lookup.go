@@ -19,7 +19,7 @@ const (
 )
 
 // ErrBusy says that as many direct lookups are under way as may be.
-var ErrBusy = fmt.Errorf("feed: %d direct lookups are under way; ask another edge", maxLookups)
+var ErrBusy = fmt.Errorf("feed: %d direct lookups are already in progress; try another edge", maxLookups)
 
 // Lookup is what is believed about n. While the first load runs, a number that
 // the table does not have yet is asked of the store itself, for at most 100 ms;
@@ -79,7 +79,7 @@ func (f *Feed) direct(n routing.PublicNumber) error {
 	fields, err := record.Result()
 	switch {
 	case err != nil && wrongType(err):
-		return &KeyError{key, "it is not a hash"}
+		return &KeyError{key, "the value is not a hash"}
 	case err != nil:
 		return &AwayError{Address(f.rdb), err}
 	}

@@ -44,7 +44,7 @@ const Overruled Outcome = "overruled"
 func (s *Store) Reapply(ctx context.Context, operation string, lost Lost) (Result, error) {
 	n := lost.Number
 	if n.Revision == 0 {
-		return Result{}, &FieldError{fieldRevision, "is missing; only what was once stored can be applied again"}
+		return Result{}, &FieldError{fieldRevision, "is missing; only a previously stored record can be reapplied"}
 	}
 	c := &change{verb: "restore", number: n.PublicNumber, operation: operation, expect: Expect(n.Revision)}
 	if lost.Deleted {

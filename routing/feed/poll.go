@@ -124,7 +124,7 @@ func readMeta(cmd *redis.SliceCmd) (m meta, err error) {
 	m.incarnation = incarnation
 	m.seq, err = strconv.ParseUint(seq, 10, 63)
 	if err != nil || !ok {
-		return m, &FieldError{"meta", "incarnation or seq is missing or no number"}
+		return m, &FieldError{"meta", "incarnation or seq is missing or not a number"}
 	}
 	if len(values) > 2 {
 		text, _ := values[2].(string)
@@ -145,7 +145,7 @@ func (f *Feed) breaks(at int, key string, err error) error {
 	var problem *FieldError
 	switch {
 	case wrongType(err):
-		count, err = &f.counts.wrongType, errors.New("it has the wrong type")
+		count, err = &f.counts.wrongType, errors.New("the value has the wrong type")
 	case !errors.As(err, &problem):
 		return err
 	}

@@ -18,7 +18,7 @@ type RoleError struct {
 }
 
 func (e *RoleError) Error() string {
-	return fmt.Sprintf("redis at %.80s is a replica of %.80s; what it says may be old: follow the master", e.Address, e.Master)
+	return fmt.Sprintf("redis at %.80s is a replica of %.80s, so its data may be stale; connect to the master", e.Address, e.Master)
 }
 
 // role is what one server says about its own part.
@@ -34,14 +34,14 @@ type role struct {
 type SucceededError struct{ Address, History string }
 
 func (e *SucceededError) Error() string {
-	return fmt.Sprintf("redis at %.80s calls itself master, but another one has taken its place (replication id %.40s was left behind); what it says may be old", e.Address, e.History)
+	return fmt.Sprintf("redis at %.80s reports that it is the master, but it has been replaced (replication ID %.40s is obsolete), so its data may be stale", e.Address, e.History)
 }
 
 // MovedError says that Sentinel names another master than the one followed.
 type MovedError struct{ Followed, Named string }
 
 func (e *MovedError) Error() string {
-	return fmt.Sprintf("Sentinel names redis at %.80s as master, no longer %.80s", e.Named, e.Followed)
+	return fmt.Sprintf("Sentinel reports redis at %.80s as the master instead of %.80s", e.Named, e.Followed)
 }
 
 // readRole reads the replication section of INFO.
@@ -108,7 +108,7 @@ func (f *Feed) believes(cmd *redis.StringCmd) error {
 		// seq or digest, and each partition's is compared with its next answer.
 		f.counts.histories.Add(1)
 		f.disputes = [Partitions]dispute{}
-		f.opts.Log.Warn("the store continues with another history; every partition is compared", "redis", Address(f.rdb))
+		f.opts.Log.Warn("Redis replication history changed; comparing all partitions", "redis", Address(f.rdb))
 	}
 	f.history = r.history
 	return nil

@@ -163,17 +163,17 @@ func (r *rowReader) read(in io.Reader) (*rowReader, error) {
 	r.checkDuplicates()
 	r.reportIgnored()
 	if r.added == 0 && len(r.errs.All) == 0 && len(r.overlooked) > 0 {
-		r.wrong(r.overlooked[0].line, "", "phone numbers only within other text", "CSV or tab-separated text with each number in its own cell, or one number on each line")
+		r.wrong(r.overlooked[0].line, "", "phone numbers only inside other text", "CSV or tab-separated text with each number in its own cell, or one number per line")
 	}
 	if len(r.errs.All) == 0 {
 		r.expand()
 	}
 	r.looksForeign()
 	if r.spoilt > 1 {
-		r.note("%s: warning: and %d more such texts", name, r.spoilt-1)
+		r.note("%s: warning: %d more values have the same encoding problem", name, r.spoilt-1)
 	}
 	if len(r.over) > 0 {
-		r.note("%s:%d: the override has ended and is left out, as in %d rows", name, r.over[0], len(r.over))
+		r.note("%s:%d: ignoring an expired override (affected rows: %d)", name, r.over[0], len(r.over))
 	}
 	if len(r.errs.All) > 0 {
 		r.rows = nil
@@ -326,7 +326,7 @@ func (r *rowReader) add(line int, cells []cell) e164.Span {
 		fail(fieldRoutingAuthority, "nothing", named[fieldRoutingAuthority].want)
 	}
 	if !has(fieldOverride) && slices.ContainsFunc(cells, func(c cell) bool { return strings.HasPrefix(c.name, fieldOverride+"_") }) {
-		fail(fieldOverride, "nothing beside other columns of an override", named[fieldOverride].want)
+		fail(fieldOverride, "nothing, but other override columns are present", named[fieldOverride].want)
 	}
 	if !wrong {
 		contradictions(&n, fail)

@@ -20,9 +20,9 @@ import (
 // report takes one mistake of a row.
 type report func(column, found, expected string)
 
-const wantNumber = "an E.164 number that can be dialled: + and 7 to 15 digits, country code first, such as +12025550143"
+const wantNumber = "a dialable E.164 number (+ and 7 to 15 digits, starting with the country code), such as +12025550143"
 
-var errNoInstant = errors.New("no instant")
+var errNoInstant = errors.New("invalid timestamp")
 
 const (
 	foundUnsaved  = "a formula without a saved value"
@@ -80,7 +80,7 @@ const maxForeign = 10
 // a long list of one are looked at.
 func (r *rowReader) looksForeign() {
 	if r.bare > 0 {
-		r.note("%s: %d without a plus were read with their country code in front: 12025550143 is +12025550143; for national ones say --country", r.file, r.bare)
+		r.note("%s: numbers without a plus sign (%d) were read as starting with a country code, so 12025550143 is +12025550143; for national numbers, add --country", r.file, r.bare)
 	}
 	var count [1000]int
 	home := uint16(1)
@@ -108,9 +108,9 @@ func (r *rowReader) looksForeign() {
 			continue
 		}
 		if ok {
-			r.note("%s:%d: warning: %s has the country code %d; was %s meant?", r.file, r.rows[i].Line, n, code, meant)
+			r.note("%s:%d: warning: %s has country code %d; did you mean %s?", r.file, r.rows[i].Line, n, code, meant)
 		} else {
-			r.note("%s:%d: warning: %s has the country code %d, and nearly all others %d", r.file, r.rows[i].Line, n, code, home)
+			r.note("%s:%d: warning: %s has country code %d, but nearly all other numbers have %d", r.file, r.rows[i].Line, n, code, home)
 		}
 	}
 	if told > maxForeign {
@@ -121,7 +121,7 @@ func (r *rowReader) looksForeign() {
 func (c cell) revision(fail report) Expect {
 	revision, err := strconv.ParseUint(c.value, 10, 53)
 	if c.value != "" && (err != nil || revision == 0) {
-		fail(c.name, quoted(c.value), "a revision as an export shows it, or nothing")
+		fail(c.name, quoted(c.value), "a revision from an export, or an empty value")
 	}
 	return Expect(revision)
 }
@@ -133,20 +133,20 @@ func contradictions(n *routing.Number, fail report) {
 	american := n.PublicNumber.CountryCode() == 1
 	switch {
 	case n.NumberType == routing.TollFree && american && !free:
-		fail(fieldNumberType, fmt.Sprintf("toll_free for %s", n.PublicNumber), "local or mobile: its area code is not a toll-free one")
+		fail(fieldNumberType, fmt.Sprintf("toll_free for %s", n.PublicNumber), "local or mobile, because the area code is not toll-free")
 	case free && n.NumberType != routing.TollFree && n.NumberType != routing.NumberTypeUnknown:
-		fail(fieldNumberType, fmt.Sprintf("%s for %s", n.NumberType, n.PublicNumber), "toll_free: its area code is a toll-free one")
+		fail(fieldNumberType, fmt.Sprintf("%s for %s", n.NumberType, n.PublicNumber), "toll_free, because the area code is toll-free")
 	}
 	if n.NumberType == routing.TollFree && n.LRN != "" {
-		fail(fieldLRN, quoted(n.LRN)+" for a toll_free number", "nothing: toll-free numbers have no location routing number")
+		fail(fieldLRN, quoted(n.LRN)+" for a toll_free number", "an empty value, because toll-free numbers have no LRN")
 	}
 	if n.NumberType != routing.NumberTypeUnknown && !routing.HasState(n.NumberType, n.PortingState) {
-		fail(fieldPortingState, fmt.Sprintf("%s for a %s number", n.PortingState, n.NumberType), "a state in which the port of such a number can be")
+		fail(fieldPortingState, fmt.Sprintf("%s for a %s number", n.PortingState, n.NumberType), "a porting state that is valid for this number type")
 	}
 	if err := n.Override.Check(); err != nil {
 		fail(fieldOverride, err.Error(), named[fieldOverride].want)
 	} else if n.Override != (routing.Override{}) && n.Override.Kind == routing.OverrideNone {
-		fail(fieldOverride, "nothing, while other columns of an override say something", named[fieldOverride].want)
+		fail(fieldOverride, "nothing, but other override columns have values", named[fieldOverride].want)
 	}
 }
 
@@ -175,9 +175,9 @@ func (r *rowReader) running(line int, o *routing.Override, set []string) []strin
 func western(value string) string {
 	read, err := charmap.Windows1252.NewDecoder().String(value)
 	if err != nil || !utf8.ValidString(read) {
-		return "a file that is saved as \"CSV UTF-8\""
+		return "a file saved as \"CSV UTF-8\""
 	}
-	return fmt.Sprintf("UTF-8; where %s is right add --encoding windows-1252, else that of the file's country, or save it as \"CSV UTF-8\"", quoted(read))
+	return fmt.Sprintf("UTF-8; if the text should read %s, add --encoding windows-1252; otherwise pass the file's encoding, or save it as \"CSV UTF-8\"", quoted(read))
 }
 
 // garbled tells of text whose UTF-8 somebody opened as Windows-1252, as Excel does with
@@ -191,7 +191,7 @@ func (r *rowReader) garbled(line int, c cell) {
 		return
 	}
 	if r.spoilt++; r.spoilt == 1 {
-		r.note("%s:%d: warning: %s: was %q meant, and not %q? Excel spoils CSV that is opened by a double click; export .xlsx for it", r.file, line, c.name, meant, c.value)
+		r.note("%s:%d: warning: %s: did you mean %q instead of %q? Excel can garble a CSV file that is opened by double-clicking; export .xlsx for use in Excel", r.file, line, c.name, meant, c.value)
 	}
 }
 
@@ -216,7 +216,7 @@ func expectedOf(f *field, err error) string {
 	case errors.As(err, &wall):
 		return f.want + "; " + wall.Remedy
 	case errors.Is(err, routing.ErrSpreadsheet):
-		return "a name, or nothing"
+		return "a name or an empty value"
 	}
 	return f.want
 }

@@ -49,7 +49,7 @@ var beginnings = []string{"startnumber", "startingnumber", "firstnumber", "fromn
 
 // unclear names are refused with what they may mean.
 var unclear = func() map[string]string {
-	m := map[string]string{"authority": "routing_authority, who may carry a call, which is taken by its own name only"}
+	m := map[string]string{"authority": "the exact heading routing_authority, because this column controls routing"}
 	for _, name := range []string{"carrier", "carriername", "provider", "providername", "serviceprovider", "telco", "operator", "sp"} {
 		m[name] = "losing_provider, current_serving_provider, underlying_carrier or original_assignee"
 	}
@@ -174,7 +174,7 @@ func (r *rowReader) lookUpColumn(name string) (word string, mapped bool, expecte
 	if word != "" {
 		return word, false, ""
 	}
-	mapping := fmt.Sprintf("; say which, or leave it out, by --map %q", strings.TrimSpace(name)+"=COLUMN")
+	mapping := fmt.Sprintf("; choose the column with --map %q, or omit COLUMN to ignore it", strings.TrimSpace(name)+"=COLUMN")
 	if meanings := unclear[key]; meanings != "" {
 		return "", false, meanings + mapping
 	}
@@ -232,9 +232,9 @@ func (r *rowReader) head(line int, names []string, sample [][]string) ([]string,
 		case word == "":
 			out = append(out, strings.TrimSpace(name))
 		case twice && before == name:
-			r.wrong(line, "", "column "+name+" twice", "it once")
+			r.wrong(line, "", "column "+name+" twice", "each column once")
 		case twice:
-			r.wrong(line, "", fmt.Sprintf("columns %q and %q, which both mean %s", before, name, word), fmt.Sprintf("one of them; leave the other out by --map %q", name+"="))
+			r.wrong(line, "", fmt.Sprintf("columns %q and %q, which both mean %s", before, name, word), fmt.Sprintf("only one of them; to ignore one, add --map %q", name+"="))
 		case mapped || squashed(word) != squashed(name):
 			read = append(read, fmt.Sprintf("%q is %s", strings.TrimSpace(name), word))
 		}
@@ -247,20 +247,20 @@ func (r *rowReader) head(line int, names []string, sample [][]string) ([]string,
 	}
 	r.understood(line, read, out)
 	if first != "" && seen[partLast] == "" && seen[partSize] == "" {
-		r.wrong(line, "", "column "+quoted(first)+" alone", fmt.Sprintf("a column with the last number of each range: say which by --map \"COLUMN=%s\", or with its size by --map \"COLUMN=%s\", or that there are no ranges by --map %q", partLast, partSize, first+"="+fieldPublicNumber))
+		r.wrong(line, "", "column "+quoted(first)+" without a range end", fmt.Sprintf("a column with the last number of each range (--map \"COLUMN=%s\") or its size (--map \"COLUMN=%s\"); if these are not ranges, add --map %q", partLast, partSize, first+"="+fieldPublicNumber))
 	}
 	for _, name := range []string{fieldPublicNumber, fieldRoutingAuthority} {
 		if _, given := r.set(name); seen[name] == "" && !given && !r.list {
-			expected := "it among the columns that the line names"
+			expected := "this column in the header row"
 			if name == fieldRoutingAuthority {
-				expected += ", or once for all rows: --set routing_authority=legacy"
+				expected += ", or one value for all rows: --set routing_authority=legacy"
 			}
 			r.wrong(line, "", "no column "+name, expected)
 		}
 	}
 	for _, c := range r.opts.Set {
 		if name, _, _ := strings.Cut(c, "="); seen[name] != "" {
-			r.wrong(line, "", fmt.Sprintf("column %q beside --set %s", seen[name], c), "one of the two")
+			r.wrong(line, "", fmt.Sprintf("both column %q and --set %s", seen[name], c), "only one of them")
 		}
 	}
 	return columns, len(r.errs.All) == mistakes
@@ -287,13 +287,13 @@ func (r *rowReader) redundant(names []string, sample [][]string) []bool {
 func (r *rowReader) understood(line int, read, out []string) {
 	var parts []string
 	if line > 1 && len(read)+len(out) == 0 {
-		parts = append(parts, fmt.Sprintf("line %d names the columns", line))
+		parts = append(parts, fmt.Sprintf("using line %d as the header row", line))
 	}
 	if len(read) > 0 {
 		parts = append(parts, strings.Join(read, ", "))
 	}
 	if len(out) > 0 {
-		parts = append(parts, "left out: "+strings.Join(out, ", "))
+		parts = append(parts, "ignored: "+strings.Join(out, ", "))
 	}
 	if len(parts) > 0 {
 		r.note("%s: %s", r.file, strings.Join(parts, "; "))
@@ -315,7 +315,7 @@ func (o *RowReader) check() (plan e164.Plan, err error) {
 	if o.Country != "" {
 		var ok bool
 		if plan, ok = e164.PlanFor(o.Country); !ok {
-			return plan, &OptionError{"country", fmt.Sprintf("%.20q is no country; write its two letters, such as US or DE", o.Country)}
+			return plan, &OptionError{"country", fmt.Sprintf("%.20q is not a country; use a two-letter code such as US or DE", o.Country)}
 		}
 	}
 	var names []string
@@ -327,14 +327,14 @@ func (o *RowReader) check() (plan e164.Plan, err error) {
 	for _, c := range o.Set {
 		name, _, ok := strings.Cut(c, "=")
 		if !ok || name == fieldPublicNumber || isPart(name) {
-			return plan, &OptionError{"set", fmt.Sprintf("%.80q is no column with its value, such as routing_authority=legacy", c)}
+			return plan, &OptionError{"set", fmt.Sprintf("%.80q is not a valid COLUMN=VALUE, such as routing_authority=legacy", c)}
 		}
 		names = append(names, name)
 	}
 	slices.Sort(names)
 	for _, name := range names {
 		if !column(name) && !isPart(name) {
-			return plan, &OptionError{"map and --set", fmt.Sprintf("%.40q is no column here; there are %s", name, columns())}
+			return plan, &OptionError{"map and --set", fmt.Sprintf("unknown column %.40q; valid columns are %s", name, columns())}
 		}
 	}
 	return plan, nil

@@ -120,24 +120,24 @@ func TestRangesInColumns(t *testing.T) {
 		{name: "direct dial", country: "DE", text: "Vorwahl;Rufnummer;Durchwahl von;Durchwahl bis\n089;76543-0;10;11\n", numbers: "+49897654310 +49897654311"},
 		{name: "direct dial of two lengths", country: "DE", text: "Rufnummer;Durchwahl von;Durchwahl bis\n089 76543;10;299\n", says: "the same number of digits"},
 		{name: "range or direct dial", country: "DE", text: "Rufnummer\n089 7654320-29\n", numbers: "+4989765432029", says: "if it is a range, write both ends"},
-		{name: "overlap", text: "DID\n+12025550142\n+12025550140 - +12025550149\n", says: "f:3: \"DID\": found +12025550142, which is on line 2 already"},
+		{name: "overlap", text: "DID\n+12025550142\n+12025550140 - +12025550149\n", says: "f:3: \"DID\": found +12025550142, which is already on line 2"},
 	})
 }
 
 func TestNumbersInIgnoredCells(t *testing.T) {
 	checkExports(t, []export{
-		{name: "no heading", country: "US", text: "DIDs,\n202-555-0140,303-555-0150\n202-555-0141,303-555-0151\n", numbers: dc2, says: "f:2: warning: column 2 (no heading) has 2 phone numbers that are not read, such as +13035550150"},
+		{name: "no heading", country: "US", text: "DIDs,\n202-555-0140,303-555-0150\n202-555-0141,303-555-0151\n", numbers: dc2, says: "f:2: warning: column 2 (no heading) has 2 phone numbers that are ignored, such as +13035550150"},
 		{name: "no heading, excluded", country: "US", text: "DIDs,\n202-555-0140,303-555-0150\n", columns: map[string]string{"column 2": ""}, numbers: dc1},
-		{name: "remark", text: "DID,Notes\n+12025550140,also port (303) 555-0150 please\n", numbers: dc1, says: `column "Notes" has a phone number that is not read: +13035550150`},
-		{name: "local number", text: "DID,Fax\n+12025550140,555-0150\n", numbers: dc1, says: `not read: "555-0150"`},
+		{name: "remark", text: "DID,Notes\n+12025550140,also port (303) 555-0150 please\n", numbers: dc1, says: `column "Notes" has a phone number that is ignored: +13035550150`},
+		{name: "local number", text: "DID,Fax\n+12025550140,555-0150\n", numbers: dc1, says: `is ignored: "555-0150"`},
 		{name: "above the table", text: "Main line 303-555-0150\nDID\n+12025550140\n", numbers: dc1, says: "f:1: warning: the text above the table has a phone number"},
 		{name: "beside a list", text: "+12025550140,fax is +13035550150\n", numbers: dc1, says: "+13035550150"},
-		{name: "swallowed by quotes", text: "DID,Notes\n+12025550140,\"\n+12025550141,\"\n", numbers: dc1, says: "not read: +12025550141"},
+		{name: "swallowed by quotes", text: "DID,Notes\n+12025550140,\"\n+12025550141,\"\n", numbers: dc1, says: "is ignored: +12025550141"},
 		{name: "nested JSON", text: `[{"number": "+12025550140", "fax": {"lines": ["+13035550150"]}, "id": 1}]`, numbers: dc1, says: "+13035550150"},
 		{name: "imported by another row", text: "DID,Forward\n+12025550140,(202) 555-0141\n+12025550141,202.555.0141\n", numbers: dc2},
 		{name: "record fields", text: "DID,LRN\n+12025550140,+13035550000\n", numbers: dc1},
 		{name: "not phone numbers", country: "DE", text: "DID,Created,Day,Id,Host,Price,Division\n+49897654321,2026-03-01 10:00:00,01.03.2026,2b24d246-1234-4567-8901-aa3456789012,192.168.100.200,12345.67,x\n", numbers: "+49897654321"},
-		{name: "only in prose", country: "US", text: "Please port 202-555-0140 and 202-555-0141 on Monday\n", says: "phone numbers only within other text"},
+		{name: "only in prose", country: "US", text: "Please port 202-555-0140 and 202-555-0141 on Monday\n", says: "phone numbers only inside other text"},
 		{name: "two in a cell", country: "US", text: "DID\n\"202-555-0140, 202-555-0141\"\n", says: "put each number in its own row"},
 	})
 }
@@ -208,10 +208,10 @@ func TestOrdinaryExports(t *testing.T) {
 		{name: "gzip", text: gz.String(), numbers: dc2},
 		{name: "truncated gzip", text: gz.String()[:gz.Len()-4], says: "cannot be unpacked"},
 		{name: "HTML", text: "<html><style>td {}</style><table><tr><td>Logo</table><TABLE border=1><tr><th>Customer<th>Phone&nbsp;Number<tr><td rowspan=2>A &amp; B</td><td>+12025550140</td></tr><tr><td><s>+12025550141</s></table>",
-			numbers: dc2, fields: "3 +12025550141 customer_assignment A & B", says: "f:3: warning: rows that are struck through"},
+			numbers: dc2, fields: "3 +12025550141 customer_assignment A & B", says: "f:3: warning: struck-through rows"},
 		{name: "login page", text: "<html><table><tr><td>User<td>Password</table>", says: "login page"},
 		{name: "XML spreadsheet", text: `<?xml version="1.0"?><Workbook><Table><Row><Cell>+12025550140</Cell></Row></Table></Workbook>`, says: "a web page or XML"},
-		{name: "truncated HTML", text: "<table><tr><td>DID<tr><td>+12025550140", says: "does not end"},
+		{name: "truncated HTML", text: "<table><tr><td>DID<tr><td>+12025550140", says: "truncated HTML table"},
 	})
 }
 
@@ -259,13 +259,13 @@ func TestWorkbookConventions(t *testing.T) {
 			text: book([][]any{{"DID", "Customer"}, {dc1, "Acme"}, {}, {"+12025550141"}, {"+12025550142"}}, func(f *excelize.File) { _ = f.MergeCell(s, "B2", "B4") })},
 		{name: "merged heading", numbers: dc1, says: "column 2 (no heading) has a phone number",
 			text: book([][]any{{"DIDs"}, {dc1, "+13035550150"}}, func(f *excelize.File) { _ = f.MergeCell(s, "A1", "B1") })},
-		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2, says: "f:2: warning: rows that are struck through are read too: 1"},
+		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2, says: "f:2: warning: struck-through rows are also read (1)"},
 		{name: "struck rich text", numbers: dc1, says: "struck through", text: book(one, func(f *excelize.File) {
 			_ = f.SetCellRichText(s, "A2", []excelize.RichTextRun{{Text: dc1, Font: &excelize.Font{Strike: true}}})
 		})},
 		{name: "formula", text: book(one, func(f *excelize.File) { _ = f.SetCellFormula(s, "A3", "A2+1") }), says: `f:3: "DID": found a formula without a saved value`},
 		{name: "formula in an ignored column", text: book(one, func(f *excelize.File) { _ = f.SetCellFormula(s, "B3", "A2+1") }), numbers: dc1, says: `column "Other" has a formula without a saved value`},
-		{name: "cover sheet", numbers: dc1, says: `sheet "Cover" has a phone number that is not read: +13035550150`, text: book(one, func(f *excelize.File) {
+		{name: "cover sheet", numbers: dc1, says: `sheet "Cover" has a phone number that is ignored: +13035550150`, text: book(one, func(f *excelize.File) {
 			_, _ = f.NewSheet("Cover")
 			_ = f.SetSheetCol("Cover", "A1", &[]any{"2026-03-01", "303-555-0150"})
 		})},

@@ -179,9 +179,9 @@ func (r *rowReader) checkRangeColumn(g *region, line int, text string, own e164.
 		if r.planNear(own).VariableLength() {
 			appended = fmt.Sprintf("; if direct-dial digits are appended to the number, map their columns to %s and %s", partFirstSuffix, partLastSuffix)
 		}
-		advice := fmt.Sprintf("; if it is the size of a range, add --map %q; if it is the last digits of a range, --map %q", g.heading+"="+partSize, g.heading+"="+partLast)
+		advice := fmt.Sprintf("; if it is the size of a range, add --map %q; if it is the last digits of a range, add --map %q", g.heading+"="+partSize, g.heading+"="+partLast)
 		if strings.ContainsAny(text, "-–") {
-			advice = "; if it is a range, write that in the number column"
+			advice = "; if it is a range, put the range in the number column"
 		}
 		return fmt.Sprintf("%s has the value %s, but only the single number %s is read%s%s; to ignore it, add --map %q", g.place, quoted(text), own, appended, advice, g.heading+"=")
 	})
@@ -207,7 +207,7 @@ func (r *rowReader) reportIgnored() {
 	}
 	slices.SortFunc(found, func(a, b warning) int { return strings.Compare(a.text, b.text) })
 	if more := len(found) - maxWarnings; more > 0 {
-		found = append(found[:maxWarnings], warning{line: found[maxWarnings].line, text: fmt.Sprintf("%d more columns have phone numbers that are not read", more)})
+		found = append(found[:maxWarnings], warning{line: found[maxWarnings].line, text: fmt.Sprintf("%d more columns have phone numbers that are ignored", more)})
 	}
 	for _, w := range append(r.warnings, found...) {
 		if w.count > 1 {
@@ -223,9 +223,9 @@ func (g *region) describe() string {
 	if o.First != 0 {
 		example = o.String()
 	}
-	text := fmt.Sprintf("%s has %d phone numbers that are not read, such as %s", g.place, g.count, example)
+	text := fmt.Sprintf("%s has %d phone numbers that are ignored, such as %s", g.place, g.count, example)
 	if g.count == 1 {
-		text = fmt.Sprintf("%s has a phone number that is not read: %s", g.place, example)
+		text = fmt.Sprintf("%s has a phone number that is ignored: %s", g.place, example)
 	}
 	switch {
 	case g.heading == "":
@@ -235,7 +235,7 @@ func (g *region) describe() string {
 	case o.own != 0 && (g.mayEnd || o.First > o.own && o.First-o.own < e164.MaxSpan):
 		text += fmt.Sprintf("; if it is the end of a range, add --map %q; otherwise move its numbers to the number column", g.heading+"="+partLast)
 	}
-	return text + fmt.Sprintf("; to ignore it, add --map %q", g.heading+"=")
+	return text + fmt.Sprintf("; to suppress this warning, add --map %q", g.heading+"=")
 }
 
 // mayBeNumberColumn reports whether advice may map a column with this phone number to

@@ -21,7 +21,7 @@ const maxLine = 64 << 10
 // maxNesting limits how deep in a document the list of records is searched for.
 const maxNesting = 5
 
-const wantObject = "one JSON object of strings, such as {\"public_number\": \"+12025550143\", \"routing_authority\": \"legacy\"}"
+const wantObject = "a JSON object with string values, such as {\"public_number\": \"+12025550143\", \"routing_authority\": \"legacy\"}"
 
 // node is a JSON value.
 type node struct {
@@ -91,7 +91,7 @@ func (r *rowReader) readJSON(in *bufio.Reader) error {
 			if syntax := new(json.SyntaxError); errors.As(err, &syntax) {
 				offset = int(syntax.Offset)
 			}
-			r.wrong(lineAt(offset), "", "what is no JSON ("+err.Error()+")", "a list of objects, each of them "+wantObject)
+			r.wrong(lineAt(offset), "", "invalid JSON ("+err.Error()+")", "an array in which each element is "+wantObject)
 			break
 		}
 		start := int(d.InputOffset()) - len(raw)
@@ -113,15 +113,15 @@ func (r *rowReader) jsonLines(in io.Reader) error {
 		case json.Valid(text):
 			r.value(node{text: text, line: line}, 0)
 		default:
-			found := "something after the object"
+			found := "extra text after the object"
 			if err := json.NewDecoder(bytes.NewReader(text)).Decode(new(json.RawMessage)); err != nil {
-				found = "what is no JSON (" + err.Error() + ")"
+				found = "invalid JSON (" + err.Error() + ")"
 			}
 			r.wrong(line, "", found, wantObject)
 		}
 	}
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-		r.wrong(line, "", "a longer line", fmt.Sprintf("at most %d bytes; what follows was not read", maxLine))
+		r.wrong(line, "", "a line that is too long", fmt.Sprintf("at most %d bytes; the rest of the file was not read", maxLine))
 	} else if err != nil {
 		return err
 	}
@@ -263,11 +263,11 @@ func (r *rowReader) record(line int, members []node) {
 			ignored = append(ignored, m)
 			continue
 		case previous >= 0 && used[previous].key == m.key:
-			r.wrong(line, m.key, "it twice", "it once")
+			r.wrong(line, m.key, "a duplicate key", "each key once")
 		case previous >= 0:
 			second, ok := r.prefer(word, [2]string{used[previous].key, m.key}, [2][]string{{cells[previous].value}, {text}})
 			if !ok {
-				r.wrong(line, "", fmt.Sprintf("keys %s and %s, which both mean %s", quoted(used[previous].key), quoted(m.key), word), fmt.Sprintf("one of them; to ignore one, add --map %q", m.key+"="))
+				r.wrong(line, "", fmt.Sprintf("keys %s and %s, which both mean %s", quoted(used[previous].key), quoted(m.key), word), fmt.Sprintf("only one of them; to ignore one, add --map %q", m.key+"="))
 				break
 			}
 			if second {
@@ -346,6 +346,6 @@ func scalar(value []byte) (string, bool) {
 
 func (r *rowReader) leftOut() {
 	if len(r.out) > 0 && !r.list {
-		r.note("%s: left out: %s", r.file, strings.Join(r.out, ", "))
+		r.note("%s: ignored: %s", r.file, strings.Join(r.out, ", "))
 	}
 }

@@ -62,7 +62,7 @@ func (x *extraColumns) fieldOf(heading string) string {
 func (r *rowReader) extraHeading(line int, name string, seen map[string]string) {
 	field := r.extra.fieldOf(name)
 	if before, twice := seen[field]; twice {
-		r.wrong(line, "", fmt.Sprintf("columns %q and %q, which both mean %s", before, name, field), fmt.Sprintf("one of them; to ignore one, add --map %q", name+"="))
+		r.wrong(line, "", fmt.Sprintf("columns %q and %q, which both mean %s", before, name, field), fmt.Sprintf("only one of them; to ignore one, add --map %q", name+"="))
 	}
 	seen[field] = name
 }
@@ -90,7 +90,7 @@ func (r *rowReader) extraCell(line int, own e164.Span, heading, value string) {
 		r.extra.cells[own.First] = cells
 	}
 	if before := cells[field]; before != "" && before != value {
-		r.wrong(line, heading, quoted(value)+" after "+quoted(before), "one value for each number")
+		r.wrong(line, heading, quoted(value)+" after "+quoted(before), "one value per number")
 	}
 	cells[field] = value
 }

@@ -73,7 +73,7 @@ func (r *rowReader) number(line int, c cell, row []cell, fail report) (span e164
 		err = span.Last.Dialable()
 	}
 	if err != nil {
-		fail(c.name, quoted(c.value), "a number that can be dialled; "+err.Error())
+		fail(c.name, quoted(c.value), "a dialable number; "+err.Error())
 		return e164.Span{}, false
 	}
 	if extension {
@@ -87,11 +87,11 @@ func (r *rowReader) number(line int, c cell, row []cell, fail report) (span e164
 func (r *rowReader) expectedNumber(text string, err error) string {
 	switch {
 	case errors.Is(err, e164.ErrRounded):
-		return "the number itself: the spreadsheet has rounded or hidden it, and its last digits are lost; format the column as text there, and export it again"
+		return "the full number; the spreadsheet rounded or hid its last digits, so format the column as text and export it again"
 	case errors.Is(err, e164.ErrWhichCountry):
-		return wantNumber + "; or say once of which country the numbers are: --country US"
+		return wantNumber + "; for national numbers, add a country such as --country US"
 	case errors.Is(err, e164.ErrRange):
-		return fmt.Sprintf("a range of at most %d numbers, the lower one first", e164.MaxSpan)
+		return fmt.Sprintf("a range of at most %d numbers, with the lower number first", e164.MaxSpan)
 	case errors.Is(err, phonecell.ErrCountry):
 		return fmt.Sprintf("a country such as GB, 44 or United Kingdom; to ignore the country column, add --map %q", r.nameOf(partCountry)+"=")
 	case errors.Is(err, phonecell.ErrAreaTwice):

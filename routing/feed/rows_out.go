@@ -171,7 +171,7 @@ func MakeRow(number string, assignments []string) (Row, error) {
 		case !column(name) || name == fieldPublicNumber:
 			r.wrong(1, "", "field "+quoted(name), "one of "+columns())
 		case seen[name]:
-			r.wrong(1, name, "it twice", "it once")
+			r.wrong(1, name, "a duplicate field", "each field once")
 		default:
 			cells = append(cells, cell{name, value})
 		}
@@ -190,7 +190,7 @@ func MakeRow(number string, assignments []string) (Row, error) {
 func LostOf(row Row) (Lost, error) {
 	n := routing.Number{PublicNumber: row.Number, Revision: uint64(row.Expect), PortingState: routing.Draft}
 	if row.Expect == Any {
-		return Lost{}, &RowError{Line: row.Line, Column: fieldRevision, Found: "nothing", Expected: "the revision that was lost, above which the record is applied again"}
+		return Lost{}, &RowError{Line: row.Line, Column: fieldRevision, Found: "nothing", Expected: "the revision of the lost record, as exported with --revisions"}
 	}
 	change := row.change("", "")
 	for _, c := range [][]string{change.defaults, change.set} {

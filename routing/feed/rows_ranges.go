@@ -46,7 +46,7 @@ func (r *rowReader) checkDuplicates() {
 			disjoint = append(disjoint, e)
 			continue
 		}
-		previous, expected := &disjoint[len(disjoint)-1], "each number once; keep one of them"
+		previous, expected := &disjoint[len(disjoint)-1], "each number once; remove one of the rows"
 		if (e.extension || previous.extension) && e.Span == previous.Span {
 			if e.row < 0 || previous.row < 0 {
 				continue // already reported
@@ -56,7 +56,7 @@ func (r *rowReader) checkDuplicates() {
 			}
 			expected = "the same fields for all extensions of a number; keep one of the rows"
 		}
-		r.wrong(max(e.line, previous.line), fieldPublicNumber, fmt.Sprintf("%s, which is on line %d already", e.First, min(e.line, previous.line)), expected)
+		r.wrong(max(e.line, previous.line), fieldPublicNumber, fmt.Sprintf("%s, which is already on line %d", e.First, min(e.line, previous.line)), expected)
 		if e.Last > previous.Last {
 			previous.Last, previous.line = e.Last, e.line
 		}

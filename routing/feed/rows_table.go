@@ -19,9 +19,9 @@ const resaveWorkbook = "open the workbook in a spreadsheet program and save it a
 // readTable reads text, workbooks and HTML.
 func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 	if _, err := in.Peek(1); errors.Is(err, io.EOF) {
-		expected := "a first line that names the columns: " + columns()
+		expected := "a header row with column names: " + columns()
 		if r.list {
-			expected = "numbers, one on each line"
+			expected = "one number per line"
 		}
 		r.wrong(1, "", "an empty file", expected)
 		return nil
@@ -59,7 +59,7 @@ func (r *rowReader) readTable(in *bufio.Reader, form sheet.Form) error {
 			ignored[i].mayEnd = i > number
 		default:
 			ignored[i] = r.region("column "+quoted(name), name)
-			r.outside("the heading row", t.Line, name)
+			r.outside("the header row", t.Line, name)
 		}
 	}
 	cells := make([]cell, 0, len(columns)+len(r.opts.Set))
@@ -121,10 +121,10 @@ func (r *rowReader) isNational(row []cell) bool {
 
 func (r *rowReader) noteMarkedRows(t *sheet.Table) {
 	if t.Hidden > 0 {
-		r.note("%s: warning: rows that the sheet hides are read too: %d", r.file, t.Hidden)
+		r.note("%s: warning: hidden rows are also read (%d)", r.file, t.Hidden)
 	}
 	if len(t.Struck) > 0 {
-		r.note("%s:%d: warning: rows that are struck through are read too: %d", r.file, t.Struck[0], len(t.Struck))
+		r.note("%s:%d: warning: struck-through rows are also read (%d)", r.file, t.Struck[0], len(t.Struck))
 	}
 }
 
@@ -138,7 +138,7 @@ func (r *rowReader) billed(line int, c cell) {
 	case r.btn == 0:
 		r.btn = span.First
 	case span.First != 0 && span.First != r.btn:
-		r.wrong(line, c.name, fmt.Sprintf("%s after %s", span.First, r.btn), "one billing number for an order; make an order for each account")
+		r.wrong(line, c.name, fmt.Sprintf("%s after %s", span.First, r.btn), "one BTN per order; create a separate order for each account")
 	}
 }
 
@@ -177,14 +177,14 @@ func (r *rowReader) headless(t *sheet.Table) error {
 		case err != nil && (r.list || given || !errors.Is(err, io.EOF)):
 			return ended(err)
 		case above && title(record) != "":
-			r.note("%s: left out: %s", r.file, quotedIfLong(title(record)))
+			r.note("%s: ignored: %s", r.file, quotedIfLong(title(record)))
 			r.outside("the text above the table", line, title(record))
 			continue
 		case above && isHeading(record):
 			r.unknownHeading(line, record, t.Sample)
 			return nil
 		case !r.list && !given:
-			r.wrong(max(line, 1), "", "no column "+fieldPublicNumber, "a line that names the columns, public_number and routing_authority at least; for a list of numbers alone: --set routing_authority=legacy")
+			r.wrong(max(line, 1), "", "no column "+fieldPublicNumber, "a header row with at least public_number and routing_authority; for a plain list of numbers, add --set routing_authority=legacy")
 			return nil
 		}
 		above = false
@@ -193,14 +193,14 @@ func (r *rowReader) headless(t *sheet.Table) error {
 			case i == t.Column:
 			case phonecell.Is(text) && strings.HasPrefix(strings.TrimSpace(text), "+"):
 			case phonecell.Is(text):
-				r.wrong(line, "", quoted(text)+" beside a number, and no line that names the columns", "a first line such as public_number,account")
+				r.wrong(line, "", quoted(text)+" next to a number, with no header row", "a header row such as public_number,account")
 				return nil
 			default:
 				if !left && strings.TrimSpace(text) != "" {
 					left = true
-					r.note("%s:%d: left out, as no line names it: %s", r.file, line, quoted(text))
+					r.note("%s:%d: ignored because its column has no heading: %s", r.file, line, quoted(text))
 				}
-				r.outside("the text beside the numbers", line, text)
+				r.outside("the text next to the numbers", line, text)
 				continue
 			}
 			for _, one := range listed(text) {
@@ -240,10 +240,10 @@ func (r *rowReader) unknownHeading(line int, names []string, sample [][]string) 
 		}
 	}
 	if len(advice) == 0 {
-		r.wrong(line, "", "no column that holds complete phone numbers", "a column such as Phone Number, with one number or range in each row")
+		r.wrong(line, "", "no column with complete phone numbers", "a column such as Phone Number, with one number or range in each row")
 		return
 	}
-	r.wrong(line, "", "phone numbers under the unknown heading"+found[1:], "a heading such as Phone Number, or "+strings.Join(advice, " or "))
+	r.wrong(line, "", "phone numbers under the unrecognized heading"+found[1:], "a heading such as Phone Number, or "+strings.Join(advice, " or "))
 }
 
 // isCompleteNumber reports whether a cell is a valid number, or could be with --country.
@@ -354,7 +354,7 @@ func (o *RowReader) Cells(in io.Reader, name string, each func(line int, names, 
 		case err != nil:
 			return nil, located(err)
 		case len(cells) != len(names):
-			return nil, located(&sheet.Error{Line: line, Found: "several columns, and no heading for the numbers", Expected: "a first line that names the columns, one of them number"})
+			return nil, located(&sheet.Error{Line: line, Found: "several columns with no heading for the numbers", Expected: "a header row that includes a number column"})
 		case slices.Contains(cells, sheet.Unsaved):
 			return nil, located(&sheet.Error{Line: line, Found: foundUnsaved, Expected: expectedSaved})
 		}

@@ -98,7 +98,7 @@ func TestWorkbooks(t *testing.T) {
 	})
 	file, err := new(RowReader).Read(bytes.NewReader(book), "ports.xlsx")
 	want := "4 +12025550110 routing_authority legacy customer_assignment 00042\n6 +12025550111 routing_authority legacy customer_assignment \n"
-	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: rows that the sheet hides are read too: 1") {
+	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: hidden rows are also read (1)") {
 		t.Errorf("%v %q\n%s", err, file.Notes, got)
 	}
 	two := workbook(t, func(f *excelize.File) {
@@ -108,7 +108,7 @@ func TestWorkbooks(t *testing.T) {
 			_ = f.SetSheetRow(sheet, "A2", &[]any{"+12025550110", "legacy"})
 		}
 	})
-	if _, err := ReadRows(bytes.NewReader(two), "x.xlsx"); err == nil || !strings.Contains(err.Error(), `found numbers in the sheets "Sheet1" and "Old", expected one of them, by --sheet NAME`) {
+	if _, err := ReadRows(bytes.NewReader(two), "x.xlsx"); err == nil || !strings.Contains(err.Error(), `found numbers in the sheets "Sheet1" and "Old", expected one sheet; select it with --sheet NAME`) {
 		t.Error(err)
 	}
 	if file, err := (&RowReader{Sheet: "old"}).Read(bytes.NewReader(two), "x.xlsx"); err != nil || len(file.Rows) != 1 {
@@ -120,7 +120,7 @@ func TestWorkbooks(t *testing.T) {
 func TestWhatAFileDoesNotSay(t *testing.T) {
 	const portal = "phone_number,status,connection_name,phone_number_type\n(202) 555-0110,active,main,local\n"
 	_, err := ReadRows(strings.NewReader(portal), "p.csv")
-	if err == nil || !strings.Contains(err.Error(), "no column routing_authority, expected it among the columns that the line names, or once for all rows: --set routing_authority=legacy") {
+	if err == nil || !strings.Contains(err.Error(), "no column routing_authority, expected this column in the header row, or one value for all rows: --set routing_authority=legacy") {
 		t.Error(err)
 	}
 	file, err := (&RowReader{Country: "us", Set: []string{"routing_authority=legacy"}}).Read(strings.NewReader(portal), "p.csv")
@@ -145,12 +145,12 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; say which`,
 		"public_number,routing_authority,DID\n":                                                                  `found columns "public_number" and "DID", which both mean public_number`,
 		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; say which`,
-		"public_number,routing_authority,losing_provider\n+33123456789,none,T\xe9":                               `losing_provider: found "T\xe9", which is not UTF-8, expected UTF-8; where "Té" is right add --encoding windows-1252`,
+		"public_number,routing_authority,losing_provider\n+33123456789,none,T\xe9":                               `losing_provider: found "T\xe9", which is not UTF-8, expected UTF-8; if the text should read "Té", add --encoding windows-1252`,
 		"{\"public_number\": \"+33123456789\", \"routing_authority\": \"none\", \"losing_provider\": \"T\xe9\"}": `which is not UTF-8, expected UTF-8; where`,
-		"+12025550110\n+12025550111\n":                                                                           "found no column public_number, expected a line that names the columns",
+		"+12025550110\n+12025550111\n":                                                                           "found no column public_number, expected a header row with at least public_number",
 		"Phone Number,routing_authority\n123,legacy\n":                                                           `p:2: "Phone Number": found "123", expected an E.164 number`,
-		"%PDF-1.7":                         "found a PDF, expected the list that it was printed from",
-		"\x00\x00\x00\x00\x00\x00\x00\x00": "found bytes that are no text",
+		"%PDF-1.7":                         "found a PDF, expected the original spreadsheet or CSV file",
+		"\x00\x00\x00\x00\x00\x00\x00\x00": "found binary data",
 		"<html><body>log in</body></html>": "found a web page or XML",
 	} {
 		if _, err := ReadRows(strings.NewReader(text), "p"); err == nil || !strings.Contains(err.Error(), want) {
@@ -169,12 +169,12 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 func TestNumbersOfAnotherCountryAreNoticed(t *testing.T) {
 	const head = "public_number,routing_authority\n"
 	for text, want := range map[string]string{
-		"+12025550110,legacy\n+2025550111,legacy\n":                        "n:3: warning: +2025550111 has the country code 20; was +12025550111 meant?",
-		"+2025550110,legacy\n+3125550111,legacy\n":                         "n:2: warning: +2025550110 has the country code 20; was +12025550110 meant?",
+		"+12025550110,legacy\n+2025550111,legacy\n":                        "n:3: warning: +2025550111 has country code 20; did you mean +12025550111?",
+		"+2025550110,legacy\n+3125550111,legacy\n":                         "n:2: warning: +2025550110 has country code 20; did you mean +12025550110?",
 		"+4533123456,legacy\n+4533123457,legacy\n+4533123458,legacy\n":     "",
 		"+12025550110,legacy\n+442071838750,legacy\n+33123456789,none\n":   "",
-		"+12025550000 - +12025550099,legacy\n+442071838750,legacy\n":       "n:3: warning: +442071838750 has the country code 44, and nearly all others 1",
-		"+442071838750,legacy\n+442071838751,legacy\n+2071838752,legacy\n": "n:4: warning: +2071838752 has the country code 20; was +442071838752 meant?",
+		"+12025550000 - +12025550099,legacy\n+442071838750,legacy\n":       "n:3: warning: +442071838750 has country code 44, but nearly all other numbers have 1",
+		"+442071838750,legacy\n+442071838751,legacy\n+2071838752,legacy\n": "n:4: warning: +2071838752 has country code 20; did you mean +442071838752?",
 	} {
 		file, err := new(RowReader).Read(strings.NewReader(head+text), "n")
 		if got := strings.Join(file.Notes, "\n"); err != nil || want == "" && got != "" || !strings.HasPrefix(got, want) {
@@ -247,7 +247,7 @@ func TestListsOfNumbers(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"2025550110,2025550199\n":                       "no line that names the columns",
+		"2025550110,2025550199\n":                       "with no header row",
 		"cid,extension\nx,2025550110\n":                 `--map "extension=public_number"`,
 		"Country Code,Number\nAtlantis,020 7183 8750\n": `found "Atlantis 020 7183 8750"`,
 		"Start Number,Finish\n2025550110,2025550119\n":  "the last number",
@@ -294,7 +294,7 @@ func TestDatesInFiles(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"3/4/2099 10:00 UTC":  `found "3/4/2099 10:00 UTC", expected an instant such as 2026-03-01T10:00:00Z; write 2099-03-04T10:00:00 or 2099-04-03T10:00:00`,
+		"3/4/2099 10:00 UTC":  `found "3/4/2099 10:00 UTC", expected a timestamp such as 2026-03-01T10:00:00Z; write 2099-03-04T10:00:00 or 2099-04-03T10:00:00`,
 		"46449.5":             "write 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
 		"2099-03-03 10:00":    "write the IANA name of the place behind it",
 		"2099-07-03T10:00EST": "expected an instant",

@@ -169,7 +169,7 @@ func (s *scan) run(ctx context.Context, src *source) error {
 	return src.masters(ctx, func(ctx context.Context, m redis.Cmdable) error {
 		node, ok := m.(*redis.Client)
 		if !ok {
-			return fmt.Errorf("numbers cannot be loaded through a %T", m)
+			return fmt.Errorf("cannot load numbers with a Redis client of type %T", m)
 		}
 		err := s.read(ctx, node, src.rdb, pattern)
 		if err != nil {
@@ -243,7 +243,7 @@ func (s *scan) sort(names []string) []found {
 	for _, key := range names {
 		n, p, ok := s.feed.keys.number(key)
 		if !ok {
-			s.feed.fault(&s.feed.counts.garbage, &KeyError{key, "its name is no number of this partition"})
+			s.feed.fault(&s.feed.counts.garbage, &KeyError{key, "the key name is not a number in this partition"})
 			continue
 		}
 		if _, ok := s.wanted[p]; ok {
@@ -309,6 +309,6 @@ func (s *scan) settleLost() {
 		}
 	}
 	if len(f.lost) > before {
-		f.opts.Log.Warn("the store has lost numbers; they are kept in memory", "lost_in_store", len(f.lost))
+		f.opts.Log.Warn("Redis has lost number records; keeping them in memory", "lost_in_store", len(f.lost))
 	}
 }

@@ -143,7 +143,7 @@ func (s *Store) Holders(ctx context.Context, numbers []routing.PublicNumber, yie
 			got, err := cmd.Result()
 			switch {
 			case err != nil && wrongType(err):
-				return &KeyError{s.keys.record(page[i]), "it is not a hash"}
+				return &KeyError{s.keys.record(page[i]), "the value is not a hash"}
 			case err != nil:
 				return &AwayError{Address(s.rdb), err}
 			case got[0] == nil || got[1] != nil:

@@ -63,19 +63,19 @@ func (f *Feed) Restore() bool {
 	began := time.Now()
 	dir, err := snapshot.Open(f.opts.SnapshotDir)
 	if err != nil {
-		f.opts.Log.Error("no snapshots: numbers are not kept on disk", "error", err)
+		f.opts.Log.Error("snapshots disabled; numbers are not saved to disk", "error", err)
 		return false
 	}
 	f.keep.dir = dir
 	c, ok, refused := dir.Load(f.keys.prefix, f.table)
 	for _, err := range refused {
-		f.opts.Log.Error("a snapshot cannot be used; trying the one before", "error", err)
+		f.opts.Log.Error("cannot use snapshot; trying the previous one", "error", err)
 	}
 	if !ok {
 		return false
 	}
 	f.resume(&c)
-	f.opts.Log.Info("numbers are restored from disk", "numbers", f.table.Len(), "fresh_at", c.Fresh, "taken", c.Taken, "took", time.Since(began))
+	f.opts.Log.Info("numbers restored from disk", "numbers", f.table.Len(), "fresh_at", c.Fresh, "taken", c.Taken, "took", time.Since(began))
 	return true
 }
 
@@ -98,7 +98,7 @@ func (f *Feed) resume(c *snapshot.Contents) {
 	age := f.opts.Clock().Sub(c.Fresh)
 	if age < 0 {
 		age = unknownAge
-		f.opts.Log.Warn("the snapshot is from the future, so its age cannot be known; is the clock right?", "fresh_at", c.Fresh)
+		f.opts.Log.Warn("snapshot timestamp is in the future, so its age is unknown; check the system clock", "fresh_at", c.Fresh)
 	}
 	f.asOf.Store(new(time.Now().Add(-age)))
 	if f.opts.Freshness != nil {
@@ -116,7 +116,7 @@ func (f *Feed) keeping() (finish func()) {
 	if f.keep.dir == nil {
 		dir, err := snapshot.Open(f.opts.SnapshotDir)
 		if err != nil {
-			f.opts.Log.Error("no snapshots: numbers are not kept on disk", "error", err)
+			f.opts.Log.Error("snapshots disabled; numbers are not saved to disk", "error", err)
 			return func() {}
 		}
 		f.keep.dir = dir
@@ -152,7 +152,7 @@ func (f *Feed) snapshot(last bool) time.Duration {
 	head := &snapshot.Head{Prefix: f.keys.prefix, Taken: f.opts.Clock(), Fresh: n.fresh, Positions: n.positions}
 	if err := k.dir.Write(head, f.table, f.lostNumbers()); err != nil {
 		f.counts.unsaved.Add(1)
-		f.opts.Log.Error("numbers cannot be written to disk; the snapshots before stay", "error", err)
+		f.opts.Log.Error("cannot write number snapshot; keeping the previous ones", "error", err)
 	} else {
 		k.written, k.fresh = n.changes, n.fresh
 		f.counts.snapshots.Add(1)

@@ -180,7 +180,7 @@ func (s *Store) Get(ctx context.Context, n routing.PublicNumber) (routing.Number
 	fields, err := s.rdb.HGetAll(ctx, key).Result()
 	switch {
 	case err != nil && wrongType(err):
-		return routing.Number{}, false, &KeyError{key, "it is not a hash"}
+		return routing.Number{}, false, &KeyError{key, "the value is not a hash"}
 	case err != nil:
 		return routing.Number{}, false, &AwayError{Address(s.rdb), err}
 	case len(fields) == 0:
@@ -225,7 +225,7 @@ func (c *change) check() error {
 		return &FieldError{fieldPublicNumber, errMissing.Error()}
 	}
 	if len(c.operation) > maxOperation {
-		return fmt.Errorf("operation id of %d bytes is too long; at most %d", len(c.operation), maxOperation)
+		return fmt.Errorf("operation ID is %d bytes long; the limit is %d", len(c.operation), maxOperation)
 	}
 	return nil
 }
@@ -279,7 +279,7 @@ func (s *Store) understand(c *change, text string, err error) (Result, error) {
 	}
 	part := strings.SplitN(text, "|", 3)
 	if len(part) != 3 {
-		return Result{}, &KeyError{s.keys.answers(Partition(c.number)), fmt.Sprintf("answer %.80q is none of ours", text)}
+		return Result{}, &KeyError{s.keys.answers(Partition(c.number)), fmt.Sprintf("unrecognized stored result %.80q", text)}
 	}
 	revision, _ := strconv.ParseUint(part[1], 10, 64)
 	detail := part[2]
@@ -298,22 +298,22 @@ func (s *Store) understand(c *change, text string, err error) (Result, error) {
 	case "transition":
 		return Result{}, refusedStep(c, detail)
 	case "override_too_soon":
-		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_from is sooner than every edge can know it; the earliest is %s, or leave it empty", spellInstant(detail))}
+		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_from is too soon to reach every edge; use %s or later, or leave it empty", spellInstant(detail))}
 	case "override_ends":
-		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_until is not after its beginning at %s", spellInstant(detail))}
+		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_until must be after the override starts at %s", spellInstant(detail))}
 	case "operation_reused":
 		return Result{}, &OperationError{c.number, c.operation}
 	case "wrong_type":
 		key, problem, _ := strings.Cut(detail, " is ")
-		return Result{}, &KeyError{key, "it is " + problem}
+		return Result{}, &KeyError{key, "the value is " + problem}
 	case "garbage":
 		key := s.keys.record(c.number)
 		if detail == "meta" {
 			key = s.keys.meta(Partition(c.number))
 		}
-		return Result{}, &KeyError{key, "it holds no number where one belongs"}
+		return Result{}, &KeyError{key, "a numeric field has a nonnumeric value"}
 	}
-	return Result{}, fmt.Errorf("%s: the store answered %.80q", c.number, text)
+	return Result{}, fmt.Errorf("%s: unexpected response from Redis: %.80q", c.number, text)
 }
 
 // misfortune sorts what is wrong with the store from what is wrong with us.
@@ -322,7 +322,7 @@ func (s *Store) misfortune(c *change, err error) error {
 		return err
 	}
 	if wrongType(err) {
-		return &KeyError{s.keys.record(c.number), "it has the wrong type"}
+		return &KeyError{s.keys.record(c.number), "the value has the wrong type"}
 	}
 	return &AwayError{Address(s.rdb), err}
 }
@@ -357,7 +357,7 @@ func readRecord(n routing.PublicNumber, fields map[string]string) (stored, error
 		}
 	})
 	if err == nil && !r.tombstone && r.number.PublicNumber != n {
-		err = &FieldError{fieldPublicNumber, fmt.Sprintf("%s is not the number of this key", show(r.number.PublicNumber.String()))}
+		err = &FieldError{fieldPublicNumber, fmt.Sprintf("%s does not match the key name", show(r.number.PublicNumber.String()))}
 	}
 	r.number.PublicNumber = n
 	return r, err

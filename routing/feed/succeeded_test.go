@@ -46,7 +46,7 @@ func TestMasterThatWasSucceededIsNotBelieved(t *testing.T) {
 	cut(t, atB)
 	var succeeded *SucceededError
 	eventually(t, "it says what is wrong", func() bool { return errors.As(f.Stats().Away, &succeeded) })
-	if text := f.Stats().Away.Error(); !strings.Contains(text, "another one has taken its place") {
+	if text := f.Stats().Away.Error(); !strings.Contains(text, "it has been replaced") {
 		t.Error(text)
 	}
 	stray := legacy(nth(500)) // someone else was cut off with it, and writes
@@ -111,7 +111,7 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	if _, moved := errors.AsType[*MovedError](visit.rdb.Ping(ctx).Err()); !moved {
 		t.Error("the second connection of a visit goes to another master than the first")
 	}
-	if log.count("Sentinel names redis at "+b.addr) != 1 {
+	if log.count("Sentinel reports redis at "+b.addr) != 1 {
 		t.Errorf("it was left for another reason:\n%s", log.buf.String())
 	}
 	eventually(t, "and the table is fresh", func() bool { return f.Age() < 500*time.Millisecond && f.Stats().Histories == 1 })

@@ -66,13 +66,13 @@ type TransitionError struct {
 }
 
 func (e *TransitionError) Error() string {
-	return fmt.Sprintf("%s: porting_state cannot go from %s to %s: %s", e.Number, show(e.From), show(e.To), e.Reason)
+	return fmt.Sprintf("%s: porting_state cannot change from %s to %s: %s", e.Number, show(e.From), show(e.To), e.Reason)
 }
 
 // refusedStep words the script's refusal; detail is from and number_type.
 func refusedStep(c *change, detail string) error {
 	from, kind, _ := strings.Cut(detail, ",")
-	e := &TransitionError{Number: c.number, From: from, To: c.value(fieldPortingState), Reason: "the record's own words are unknown here"}
+	e := &TransitionError{Number: c.number, From: from, To: c.value(fieldPortingState), Reason: "this release does not recognize the record's porting_state or number_type"}
 	var m routing.Move
 	var err error
 	if m.From, err = routing.ParsePortingState(from); err != nil {

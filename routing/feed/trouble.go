@@ -13,9 +13,9 @@ const (
 )
 
 var troubleSays = [troubleKinds]string{
-	troubleEmptied: "the store was emptied, replaced or rolled back; newer records in memory are kept",
-	troubleGap:     "writes are missing from the change streams; reading their partitions as a whole",
-	troubleDiffers: "the table and the store disagree at the same seq; reading these partitions as a whole",
+	troubleEmptied: "Redis was flushed, replaced or rolled back; keeping newer records in memory",
+	troubleGap:     "change streams have gaps; reloading the affected partitions",
+	troubleDiffers: "number table differs from Redis at the same seq; reloading the affected partitions",
 }
 
 // troubles are those of one look at the store.

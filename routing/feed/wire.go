@@ -163,12 +163,12 @@ func (w *wire) scanned() (cursor string, names []string, err error) {
 	cursor, ok := r.text()
 	list, count := r.line()
 	if !whole || kind != '*' || parts != 2 || !ok || list != '*' {
-		return "", nil, fmt.Errorf("an answer to SCAN cannot be read: %.80q", reply)
+		return "", nil, fmt.Errorf("invalid SCAN response: %.80q", reply)
 	}
 	for range count {
 		name, ok := r.text()
 		if !ok {
-			return "", nil, fmt.Errorf("a name in an answer to SCAN cannot be read: %.80q", r.left)
+			return "", nil, fmt.Errorf("invalid key name in SCAN response: %.80q", r.left)
 		}
 		names = append(names, name)
 	}

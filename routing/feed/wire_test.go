@@ -71,7 +71,7 @@ func TestAnswersComeInPieces(t *testing.T) {
 func TestAnswersToScanThatAreNone(t *testing.T) {
 	t.Parallel()
 	_, _, err := pieces(t, "-NOPERM this user has no permissions to run the 'scan' command\r\n", 9).scanned()
-	if !redis.HasErrorPrefix(err, "NOPERM") || !strings.Contains((&AwayError{"x", err}).Error(), "this user may not do that") {
+	if !redis.HasErrorPrefix(err, "NOPERM") || !strings.Contains((&AwayError{"x", err}).Error(), "permission denied") {
 		t.Errorf("%v", err)
 	}
 	for _, text := range []string{"+OK\r\n", "$1\r\n0\r\n", "*1\r\n$1\r\n0\r\n", "*2\r\n$1\r\n0\r\n$1\r\na\r\n", "*2\r\n$1\r\n0\r\n*1\r\n:5\r\n", "*2\r\n$1\r\n0\r\n*-1\r\n", "*2\r\n$" + strings.Repeat("9", 30) + "\r\n"} {

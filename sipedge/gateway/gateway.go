@@ -81,7 +81,7 @@ type Asker interface {
 
 // ErrUnauthorized is returned by an Asker, with the final response, when the gateway rejects
 // the probe's credentials.
-var ErrUnauthorized = errors.New("the gateway rejected the credentials; check its auth")
+var ErrUnauthorized = errors.New("the gateway rejected the credentials; check its auth setting")
 
 // Locator finds the addresses of a gateway; locate.Resolver is one.
 type Locator interface {
@@ -100,20 +100,20 @@ type Change struct {
 // setup reads what can be wrong with one gateway.
 func (g *Gateway) setup() (q locate.Query, err error) {
 	if g.ID == "" || g.RouteID == "" {
-		return q, errors.New("has no id or no route id")
+		return q, errors.New("missing gateway ID or route ID")
 	}
 	if g.NoIPv4 && g.NoIPv6 {
-		return q, errors.New("its listener speaks neither IPv4 nor IPv6")
+		return q, errors.New("its listener supports neither IPv4 nor IPv6")
 	}
 	if g.Probe.Every != 0 && g.Probe.Every < 100*time.Millisecond {
-		return q, fmt.Errorf("probe every %v: use 100ms or more, or 0 for none", g.Probe.Every)
+		return q, fmt.Errorf("probe interval %v is too short; use at least 100ms, or 0 to disable probes", g.Probe.Every)
 	}
 	if q, err = locate.Parse(g.URI); err != nil {
 		return q, err
 	}
 	q.NoIPv4, q.NoIPv6 = g.NoIPv4, g.NoIPv6
 	if q.IP.IsValid() && (q.IP.Is4() && q.NoIPv4 || q.IP.Is6() && q.NoIPv6) {
-		return q, fmt.Errorf("address %s is of a family that listener %q does not speak", q.IP, g.Listener)
+		return q, fmt.Errorf("address %s uses an IP version that listener %q does not support", q.IP, g.Listener)
 	}
 	return q, nil
 }
@@ -137,7 +137,7 @@ func (c ClientTLS) target(host string) (*transport.TLSTarget, error) {
 	if c.CA != "" {
 		conf.RootCAs = x509.NewCertPool()
 		if !conf.RootCAs.AppendCertsFromPEM([]byte(c.CA)) {
-			return nil, errors.New("tls ca holds no certificate in PEM")
+			return nil, errors.New("tls ca contains no PEM certificate")
 		}
 	}
 	if c.Cert != "" || c.Key != "" {

@@ -92,7 +92,7 @@ func (k *Keeper) Compile(list []Gateway) (*Set, error) {
 		g := list[i]
 		err := s.add(&g, stay)
 		if name := [2]string{g.RouteID, g.ID}; names[name] {
-			err = errors.Join(err, errors.New("is there twice"))
+			err = errors.Join(err, errors.New("duplicate gateway ID"))
 		} else {
 			names[name] = true
 		}
@@ -120,7 +120,7 @@ func (s *Set) add(g *Gateway, stay map[identity]int) error {
 		return err
 	}
 	if g.Index < 0 || g.Index >= len(s.members) || s.members[g.Index] != nil {
-		return fmt.Errorf("index %d is out of range or taken", g.Index)
+		return fmt.Errorf("index %d is out of range or already in use", g.Index)
 	}
 	old := s.keeper.Set()
 	i, stays := stay[g.identity()]
@@ -253,6 +253,6 @@ func (k *Keeper) await(ctx context.Context, m *member) error {
 		defer m.mu.Unlock()
 		return m.lookupErr
 	case <-ctx.Done():
-		return fmt.Errorf("gateway: address of %s: %w", m.query.ServerName(), ctx.Err())
+		return fmt.Errorf("gateway: resolving %s: %w", m.query.ServerName(), ctx.Err())
 	}
 }

@@ -143,11 +143,11 @@ func (k *Keeper) ask(m *member, p *probe, t Target, index int, timeout time.Dura
 func told(t Target, code int, err error) string {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
-		return fmt.Sprintf("%s did not answer in time", t.Addr)
+		return fmt.Sprintf("%s did not respond in time", t.Addr)
 	case err != nil:
 		return err.Error()
 	case !health.Proves(code):
-		return fmt.Sprintf("%s answered %d", t.Addr, code)
+		return fmt.Sprintf("%s responded with %d", t.Addr, code)
 	}
 	return ""
 }

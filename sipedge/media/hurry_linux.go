@@ -46,7 +46,7 @@ func (h *hurry) begin(want Realtime) error {
 		err = set(first)
 	}
 	if err != nil {
-		return fmt.Errorf("media.realtime: the kernel does not allow real-time priority: %w; allow it (LimitRTPRIO=1 in a unit, or CAP_SYS_NICE), or write realtime: false", err)
+		return fmt.Errorf("media.realtime: the kernel denied real-time priority: %w; set LimitRTPRIO=1 in the systemd unit, grant CAP_SYS_NICE, or set media.realtime: false", err)
 	}
 	usual.Size, usual.Flags = unix.SizeofSchedAttr, first.Flags // which nobody may take back
 	h.usual, h.on, h.spent = usual, true, spent()

@@ -53,7 +53,7 @@ const (
 )
 
 // ErrNotKept means that bytes are no session of a known version.
-var ErrNotKept = errors.New("media: not a kept session")
+var ErrNotKept = errors.New("media: invalid saved session")
 
 // Append appends what Restore needs. SRTP keys are encrypted by Options.Sealer.
 func (s *Session) Append(dst []byte) []byte {
@@ -263,7 +263,7 @@ func (r *Relay) restoreStream(k *keptBytes, keys *bytes.Reader, sides *[2]Side, 
 // rebind takes a certain pair again.
 func (st *stream) rebind(end quality.End, addr netip.Addr, even uint16) error {
 	if !addr.IsValid() || !st.relay.pool.claim(even) {
-		return errors.New("media: a port of the last run is outside of media.ports now, or in use")
+		return errors.New("media: a port used before the restart is in use or no longer within media.ports")
 	}
 	if err := st.bind(end, addr, even); err != nil {
 		st.relay.pool.give(even)

@@ -80,12 +80,12 @@ const (
 var (
 	ErrNoPorts = errors.New("media: no free ports; widen media.ports, or lower the trunks' limits.concurrent")
 	ErrClosed  = errors.New("media: relay is closed")
-	ErrSilent  = errors.New("SDP has port 0 in every m-line, so nobody would hear anything") // of a call's first offer
+	ErrSilent  = errors.New("SDP has port 0 in every m-line, so the call would have no media") // of a call's first offer
 
-	errNo4      = errors.New("SDP asks for media over IPv4, for which this edge has no address; write it as media.address, or as media.address6 beside an IPv6 one")
-	errNo6      = errors.New("SDP asks for media over IPv6, for which this edge has no address; write it as media.address6")
-	errNothing  = errors.New("SDP offers no sound, or no media at all, that a relay can carry: RTP over UDP")
-	errFamilies = errors.New("SDP answers with an address of another family than it was offered")
+	errNo4      = errors.New("SDP requests IPv4 media, but this edge has no IPv4 media address; set media.address to one, and put any IPv6 address in media.address6")
+	errNo6      = errors.New("SDP requests IPv6 media, but this edge has no IPv6 media address; set media.address6")
+	errNothing  = errors.New("SDP offers no media that the edge can relay; it supports RTP over UDP")
+	errFamilies = errors.New("SDP answer uses a different IP version than the offer")
 )
 
 // Relay owns the media ports of one edge.
@@ -129,12 +129,12 @@ type Counters struct {
 func Open(o Options) (*Relay, error) {
 	o = o.withDefaults()
 	if !o.V4.IsValid() && !o.V6.IsValid() {
-		return nil, errors.New("media: no address; write media.address")
+		return nil, errors.New("media: no address; set media.address")
 	}
 	r := &Relay{o: o, epoch: time.Now(), sessions: map[*Session]struct{}{}, done: make(chan struct{})}
 	r.pool = newPool(o.First, o.Last, o.Rest)
 	if r.pool.size() == 0 {
-		return nil, fmt.Errorf("media: no pair of an even and an odd port in %d-%d", o.First, o.Last)
+		return nil, fmt.Errorf("media: no even/odd port pair in %d-%d", o.First, o.Last)
 	}
 	var err error
 	if r.wires, err = newWires(r); err != nil {
@@ -181,7 +181,7 @@ func (r *Relay) try(a netip.Addr) error {
 		return fmt.Errorf("media: cannot use %s: %w; a listener's media_address must be an address of this host", a, err)
 	}
 	if err != nil {
-		return fmt.Errorf("media: cannot use %s: %w; media.address must be an address of this host, or media.bind one behind which it is", r.local(a), err)
+		return fmt.Errorf("media: cannot use %s: %w; media.address must be an address of this host; behind NAT, set media.bind to the local address", r.local(a), err)
 	}
 	w.close()
 	return nil

@@ -319,7 +319,7 @@ func (w *kernelWire) receive(b []byte) (n int, from netip.AddrPort, ok bool) {
 	return int(got), netip.AddrPortFrom(from.Addr().WithZone(""), from.Port()), true // SDP names no zone
 }
 
-var errFamily = errors.New("address of another family than the socket's")
+var errFamily = errors.New("address family does not match the socket")
 
 func (w *kernelWire) send(b []byte, to netip.AddrPort) error {
 	var name rawudp.Name

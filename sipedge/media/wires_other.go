@@ -5,7 +5,7 @@ package media
 import "errors"
 
 func newWires(r *Relay) (wires, error) {
-	if err := errors.New("media.realtime: real-time priority is had on Linux only"); r.o.Realtime == Must {
+	if err := errors.New("media.realtime: real-time priority is available only on Linux"); r.o.Realtime == Must {
 		return nil, err
 	} else if r.o.Realtime == IfAllowed {
 		r.unhurried = err

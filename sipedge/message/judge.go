@@ -11,9 +11,9 @@ func (m *Message) take(k Kind, value []byte) {
 			m.takeVia(value)
 		}
 	case KFrom:
-		m.FromTag = m.takeAddress(value, again, "From is given twice", "From cannot be read")
+		m.FromTag = m.takeAddress(value, again, "From appears more than once", "From is malformed")
 	case KTo:
-		m.ToTag = m.takeAddress(value, again, "To is given twice", "To cannot be read")
+		m.ToTag = m.takeAddress(value, again, "To appears more than once", "To is malformed")
 	case KCallID:
 		m.takeCallID(value, again)
 	case KCSeq:
@@ -24,7 +24,7 @@ func (m *Message) take(k Kind, value []byte) {
 		m.takeLength(value, again)
 	case KContentType:
 		if again {
-			m.fail(400, "Content-Type is given twice")
+			m.fail(400, "Content-Type appears more than once")
 		}
 	case KContact, KRoute, KRecordRoute, KPAI, KPPI, KDiversion, KHistoryInfo, KPCalledPartyID, KReferTo:
 		// RFC 4475 3.1.2.6: what is cut at quotes and brackets must have both ends.
@@ -53,7 +53,7 @@ func (m *Message) takeVia(value []byte) {
 	}
 	// RFC 4475 3.2.1: a cookie with nothing behind it matches everybody's.
 	if len(m.Via.Branch) == len(Cookie) && prefixFold(m.Via.Branch, Cookie) {
-		m.fail(400, "the branch of the top Via is empty behind its cookie")
+		m.fail(400, "the top Via branch has nothing after the magic cookie")
 	}
 }
 
@@ -62,13 +62,13 @@ func viaFault(err error) string {
 	case errViaPort:
 		return "the top Via has no valid port"
 	case errViaTwice:
-		return "the top Via has a parameter twice"
+		return "the top Via has a duplicate parameter"
 	case errViaBranch:
 		return "the branch of the top Via is empty"
 	case errViaParam:
 		return "the top Via has a malformed parameter"
 	}
-	return "the top Via cannot be read"
+	return "the top Via is malformed"
 }
 
 // takeAddress reads the tag of From or To.
@@ -93,7 +93,7 @@ func (m *Message) takeAddress(value []byte, again bool, twice, broken string) []
 
 func (m *Message) takeCallID(value []byte, again bool) {
 	if again {
-		m.fail(400, "Call-ID is given twice")
+		m.fail(400, "Call-ID appears more than once")
 		return
 	}
 	if len(value) == 0 {
@@ -105,7 +105,7 @@ func (m *Message) takeCallID(value []byte, again bool) {
 // takeCSeq reads 1*DIGIT LWS Method; the number stays below 2^31 (RFC 3261 8.1.1.5).
 func (m *Message) takeCSeq(value []byte, again bool) {
 	if again {
-		m.fail(400, "CSeq is given twice")
+		m.fail(400, "CSeq appears more than once")
 		return
 	}
 	n, end, ok := number(value, 0, 1<<31-1)
@@ -121,19 +121,19 @@ func (m *Message) takeCSeq(value []byte, again bool) {
 		return
 	}
 	if string(method) != string(m.MethodName) {
-		m.fail(400, "CSeq names another method than the request line")
+		m.fail(400, "CSeq method does not match the request line")
 	}
 }
 
 // takeMaxForwards reads 0 to 255 (RFC 3261 20.22); what is larger counts as 255.
 func (m *Message) takeMaxForwards(value []byte, again bool) {
 	if again {
-		m.fail(400, "Max-Forwards is given twice")
+		m.fail(400, "Max-Forwards appears more than once")
 		return
 	}
 	n, end, ok := number(value, 0, 255)
 	if end == 0 || end != len(value) {
-		m.fail(400, "Max-Forwards is no number")
+		m.fail(400, "Max-Forwards is not a number")
 		return
 	}
 	if !ok {
@@ -146,11 +146,11 @@ func (m *Message) takeMaxForwards(value []byte, again bool) {
 func (m *Message) takeLength(value []byte, again bool) {
 	n, end, ok := number(value, 0, 1<<31-1)
 	if !ok || end != len(value) {
-		m.fail(400, "Content-Length is no number")
+		m.fail(400, "Content-Length is not a number")
 		return
 	}
 	if again && m.length != int(n) {
-		m.fail(400, "Content-Length is given twice with different values")
+		m.fail(400, "Content-Length has conflicting values")
 		return
 	}
 	m.length = int(n)

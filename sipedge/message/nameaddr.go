@@ -16,7 +16,7 @@ var (
 	errQuote   = errors.New("quoted string is not closed")
 	errBracket = errors.New("angle bracket is not closed")
 	errNoURI   = errors.New("address has no URI")
-	errTrail   = errors.New("text behind the address is no parameter")
+	errTrail   = errors.New("text after the address is not a parameter")
 )
 
 // ParseNameAddr cuts one such value. A display name of characters that are no

@@ -17,7 +17,7 @@ func (m *Message) Parse(raw []byte) error {
 	m.Raw, m.Headers, m.MaxForwards, m.length = raw, headers, -1, -1
 	next, lines := m.startLine()
 	if next < 0 {
-		return &Fault{Reason: "bytes that are no SIP message"}
+		return &Fault{Reason: "not a SIP message"}
 	}
 	body, more := m.headerLines(next)
 	m.clean(lines + more)
@@ -62,7 +62,7 @@ func (m *Message) lineEnd(i int, fold bool) int {
 		switch {
 		case p == 0 || raw[p-1] != '\r':
 			raw[p] = ' '
-			m.fail(400, "bare LF in the head of the message")
+			m.fail(400, "bare LF in the message headers")
 		case fold && from < len(raw) && class[raw[from]]&blankByte != 0:
 			raw[p-1], raw[p] = ' ', ' '
 		default:
@@ -102,7 +102,7 @@ func (m *Message) headerLine(i, end int) {
 	nameEnd, kind, colon := headerName(raw, i)
 	if colon < 0 {
 		// The line stays a header, nameless, so that the lines around it keep their ends.
-		m.fail(400, "a line of the head is no header field")
+		m.fail(400, "malformed header line")
 		*m.another() = Header{start: uint32(i)}
 		return
 	}
@@ -154,7 +154,7 @@ func headerName(line []byte, i int) (nameEnd int, kind Kind, colon int) {
 func (m *Message) clean(lines int) {
 	head := m.Raw[:m.head]
 	if bytes.Count(head, []byte{'\r'}) != lines {
-		m.fail(400, "bare CR in the head of the message")
+		m.fail(400, "bare CR in the message headers")
 		for i, c := range head {
 			if c == '\r' && (i+1 == len(head) || head[i+1] != '\n') {
 				head[i] = ' '
@@ -178,7 +178,7 @@ func (m *Message) cleanNUL(head []byte) {
 		case c == '\\' && inside:
 			i++
 		case c == 0:
-			m.fail(400, "NUL in the head of the message")
+			m.fail(400, "NUL in the message headers")
 			head[i] = ' '
 		}
 	}

@@ -49,7 +49,7 @@ func (m *Message) checkVersion(v []byte) {
 		_, dot, ok := number(v, 4, 1<<31)
 		if ok && dot < len(v) && v[dot] == '.' {
 			if _, end, ok := number(v, dot+1, 1<<31); ok && end == len(v) {
-				m.fail(505, "the message is not of version SIP/2.0")
+				m.fail(505, "the request version is not SIP/2.0")
 				return
 			}
 		}
@@ -74,7 +74,7 @@ func (m *Message) requestURI() {
 func (m *Message) statusLine(line []byte) {
 	sp := bytes.IndexByte(line, ' ')
 	if sp < 0 || !equalFold(line[:sp], version) {
-		m.fail(0, "the response is not of version SIP/2.0")
+		m.fail(0, "the response version is not SIP/2.0")
 		return
 	}
 	code, end, ok := number(line, sp+1, 699)

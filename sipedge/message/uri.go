@@ -19,7 +19,7 @@ type URI struct {
 
 var (
 	errScheme = errors.New("URI has no scheme")
-	errBlank  = errors.New("URI contains a blank, a bracket or a control character")
+	errBlank  = errors.New("URI contains a space, a bracket or a control character")
 	errHost   = errors.New("URI has no valid host")
 	errUser   = errors.New("URI has no valid user part")
 	errPort   = errors.New("URI has no valid port")

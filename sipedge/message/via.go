@@ -34,7 +34,7 @@ var (
 	errViaHost     = errors.New("Via has no sent-by")
 	errViaPort     = errors.New("Via has no valid port")
 	errViaParam    = errors.New("Via has a malformed parameter")
-	errViaTwice    = errors.New("Via has a parameter twice")
+	errViaTwice    = errors.New("Via has a duplicate parameter")
 	errViaBranch   = errors.New("Via has an empty branch")
 	errViaTrail    = errors.New("Via is followed by other text")
 )

@@ -154,18 +154,18 @@ func (r *registrar) rows(name, help string, rows func(func(name, word string, n 
 }
 
 func (r *registrar) tables(m *Metrics) {
-	r.table(nameCalls, "INVITEs decided, by trunk and reason.", m.calls, KeyTrunk, KeyBecause)
+	r.table(nameCalls, "INVITEs with a routing decision, by trunk and reason.", m.calls, KeyTrunk, KeyBecause)
 	r.table(nameRefusals, "Calls refused, by trunk and outcome.", m.refusals, KeyTrunk, KeyOutcome)
 	r.table(nameAnswers, "Final responses to INVITEs, by trunk and code.", m.answers, KeyTrunk, KeyCode)
-	r.table(nameAttempts, "Attempts at gateways, by gateway and result.", m.attempts, KeyGateway, labelResult)
+	r.table(nameAttempts, "Gateway attempts, by gateway and result.", m.attempts, KeyGateway, labelResult)
 	// Shown at zero too: an alarm on growth needs the series before the first one.
-	r.wholeTable(nameOneWay, "Anchored calls in which an end was not heard while the other one talked, by trunk and who was not heard.", m.oneWay, KeyTrunk, labelNotHeard)
-	r.wholeTable(nameRescues, "Calls whose own side failed as an exception is for, by the exception and what became of them.", m.rescues, KeyBecause, labelResult)
-	r.table(nameStreams, "Directions of finished audio streams, by trunk and how they sounded.", m.sound, KeyTrunk, labelSound)
-	r.table(nameHeard, "Packets of finished audio streams, by trunk and what became of them.", m.heard, KeyTrunk, labelResult)
+	r.wholeTable(nameOneWay, "Anchored calls with one-way audio, by trunk and silent party.", m.oneWay, KeyTrunk, labelNotHeard)
+	r.wholeTable(nameRescues, "Calls eligible for rescue to the other side after their own side failed, by exception and result.", m.rescues, KeyBecause, labelResult)
+	r.table(nameStreams, "Completed audio streams, counted per direction, by trunk and quality.", m.sound, KeyTrunk, labelSound)
+	r.table(nameHeard, "Packets in completed audio streams, by trunk and result.", m.heard, KeyTrunk, labelResult)
 	// Panics are shown at zero too: an alarm on their rate needs the series to
 	// be there before the first one.
-	r.counter(namePanics, "Panics caught, by the place that caught them.", func(o metric.Int64Observer) {
+	r.counter(namePanics, "Recovered panics, by component.", func(o metric.Int64Observer) {
 		for i, where := range m.panics.table.words {
 			o.Observe(int64(m.panics.n[i].Value()), metric.WithAttributes(attribute.String(labelWhere, where)))
 		}
@@ -177,9 +177,9 @@ func (r *registrar) gauges(m *Metrics) {
 		name, help string
 		from       *Gauge
 	}{
-		{nameInFlight, "INVITEs without a final answer.", &m.InFlight},
-		{nameHeld, "INVITEs waiting for the clock, or for a number to be looked up.", &m.Held},
-		{nameDialogs, "Calls that are up.", &m.Dialogs},
+		{nameInFlight, "INVITEs without a final response.", &m.InFlight},
+		{nameHeld, "INVITEs held for clock uncertainty or a number lookup.", &m.Held},
+		{nameDialogs, "Active calls.", &m.Dialogs},
 	} {
 		r.gauge(g.name, g.help, func(o metric.Int64Observer) { o.Observe(g.from.Value()) })
 	}
@@ -190,7 +190,7 @@ func (r *registrar) sources(from Sources) {
 		r.labelled(nameDrops, "Messages dropped before they were handled, by reason.", KeyReason, from.Drops)
 	}
 	if from.RecordsLost != nil {
-		r.labelled(nameRecordsLost, "Records that found no room, by log.", labelLog, from.RecordsLost)
+		r.labelled(nameRecordsLost, "Records dropped because they could not be written, by log.", labelLog, from.RecordsLost)
 	}
 	if from.RecordsDown != nil {
 		r.gauge(nameRecordsDown, "1 while records cannot be written, by log.", func(o metric.Int64Observer) {
@@ -208,22 +208,22 @@ func (r *registrar) sources(from Sources) {
 		})
 	}
 	if from.GatewayUp != nil {
-		r.gauge(nameGatewayUp, "1 while a gateway is taken for alive.", func(o metric.Int64Observer) {
+		r.gauge(nameGatewayUp, "1 while a gateway is considered up.", func(o metric.Int64Observer) {
 			from.GatewayUp(func(gateway string, up bool) {
 				o.Observe(oneIf(up), metric.WithAttributes(attribute.String(KeyGateway, gateway)))
 			})
 		})
 	}
 	if from.Misrouted != nil {
-		r.counter(nameMisrouted, "INVITEs sent to a gateway of another side than was decided; there is no way for it to count.", func(o metric.Int64Observer) {
+		r.counter(nameMisrouted, "INVITEs sent to a gateway on the wrong side. Should always be 0.", func(o metric.Int64Observer) {
 			o.Observe(int64(from.Misrouted()))
 		})
 	}
 	if from.TestCalls != nil {
-		r.labelled(nameTestCalls, "Test calls of the edges that a carrier brought here, by result; the other metrics of calls count them too.", labelResult, from.TestCalls)
+		r.labelled(nameTestCalls, "Test calls placed by an edge and received here through a carrier, by result. Also included in the other call metrics.", labelResult, from.TestCalls)
 	}
 	if from.CertExpiry != nil {
-		_, err := r.meter.Float64ObservableGauge(nameCertExpiry, metric.WithDescription("Time until a listener's certificate is no longer valid."), metric.WithUnit("s"),
+		_, err := r.meter.Float64ObservableGauge(nameCertExpiry, metric.WithDescription("Time until a listener's certificate expires."), metric.WithUnit("s"),
 			metric.WithFloat64Callback(func(_ context.Context, o metric.Float64Observer) error {
 				from.CertExpiry(func(listener string, left time.Duration) {
 					o.Observe(left.Seconds(), metric.WithAttributes(attribute.String(labelListener, listener)))
@@ -233,34 +233,34 @@ func (r *registrar) sources(from Sources) {
 		r.note(err)
 	}
 	if from.Ready != nil {
-		r.gauge(nameReady, "1 while /readyz answers 200.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Ready())) })
+		r.gauge(nameReady, "1 while /readyz returns 200.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Ready())) })
 	}
 	if from.Numbers != nil {
-		r.gauge(nameNumbers, "Numbers in the table.", func(o metric.Int64Observer) { o.Observe(int64(from.Numbers())) })
+		r.gauge(nameNumbers, "Number records loaded on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Numbers())) })
 	}
 	if from.Revision != nil {
-		r.gauge(nameRevision, "Revision of the fleet's schedule in force on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Revision())) })
+		r.gauge(nameRevision, "Cutover schedule revision in effect on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Revision())) })
 	}
 	if from.Serving != nil {
-		r.gauge(nameServing, "1 while the fleet counts on this edge.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Serving())) })
+		r.gauge(nameServing, "1 while this edge is a serving member of the fleet.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Serving())) })
 	}
 	if from.Unresolved != nil {
-		r.gauge(nameUnresolved, "1 while a revision is prepared here whose outcome is not known.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
+		r.gauge(nameUnresolved, "1 while this edge has a prepared revision whose outcome is unknown.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
 	}
-	r.seconds(nameNextStep, "Time until numbers change hands by the schedule in force; +Inf when nothing is armed.", from.NextStep)
-	r.seconds(nameTableAge, "Time since the store last confirmed the table.", from.TableAge)
-	r.seconds(nameClockError, "Half the width of the interval of store time.", from.ClockError)
+	r.seconds(nameNextStep, "Time until the next scheduled flip; +Inf if no cutover is armed.", from.NextStep)
+	r.seconds(nameTableAge, "Time since the number table was last confirmed against Redis.", from.TableAge)
+	r.seconds(nameClockError, "Uncertainty of this edge's estimate of Redis time, as half the interval width.", from.ClockError)
 }
 
 func (r *registrar) media(from Sources) {
 	if from.Media != nil {
-		r.labelled(nameMediaPackets, "Packets at the media relay, by what became of them.", labelResult, from.Media)
+		r.labelled(nameMediaPackets, "Packets received by the media relay, by result.", labelResult, from.Media)
 	}
 	if from.MediaCalls != nil {
-		r.gauge(nameMediaCalls, "Calls whose media runs through this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.MediaCalls())) })
+		r.gauge(nameMediaCalls, "Calls whose media is relayed by this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.MediaCalls())) })
 	}
 	if from.MediaPorts != nil {
-		r.gauge(nameMediaPorts, "Pairs of media ports, by state.", func(o metric.Int64Observer) {
+		r.gauge(nameMediaPorts, "Media port pairs, by state.", func(o metric.Int64Observer) {
 			p := from.MediaPorts()
 			for _, s := range []struct {
 				state string

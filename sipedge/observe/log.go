@@ -33,7 +33,7 @@ func NewLogger(w io.Writer, o LogOptions) (*slog.Logger, error) {
 	case "text":
 		handler = slog.NewTextHandler(w, h)
 	default:
-		return nil, fmt.Errorf("observe: log format %q is neither json nor text", o.Format)
+		return nil, fmt.Errorf("observe: log format %q must be json or text", o.Format)
 	}
 	log := slog.New(handler)
 	if o.Edge != "" {
@@ -54,7 +54,7 @@ func ParseLevel(s string) (slog.Level, error) {
 	case "error":
 		return slog.LevelError, nil
 	}
-	return 0, fmt.Errorf("observe: log level %q is none of debug, info, warn, error", s)
+	return 0, fmt.Errorf("observe: log level %q must be debug, info, warn or error", s)
 }
 
 // Bytes is an attribute of text that lies in a buffer of the wire; it is copied.

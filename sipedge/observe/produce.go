@@ -20,9 +20,9 @@ func (h *histograms) Produce(context.Context) ([]metricdata.ScopeMetrics, error)
 		name, help string
 		from       *Histogram
 	}{
-		{nameSetupTime, "From INVITE to its 2xx.", h.m.SetupTime},
-		{namePostDialDelay, "From INVITE to the first 18x relayed.", h.m.PostDialDelay},
-		{nameQueueDelay, "How long a message waited for its shard.", h.m.QueueDelay},
+		{nameSetupTime, "Time from INVITE to 2xx response.", h.m.SetupTime},
+		{namePostDialDelay, "Time from INVITE to the first relayed 18x response.", h.m.PostDialDelay},
+		{nameQueueDelay, "Time that a message waited in its shard's queue.", h.m.QueueDelay},
 		{nameMediaJitter, "Mean jitter of one direction of an audio stream.", h.m.MediaJitter},
 	} {
 		out = append(out, metricdata.Metrics{

@@ -135,11 +135,11 @@ func check(s Spec) []Fault {
 	var faults []Fault
 	add := func(field, problem, remedy string) { faults = append(faults, Fault{field, problem, remedy}) }
 	if len(s.Called) == 0 {
-		add("called", "names no place of the called number", "write called: [ request_uri ]")
+		add("called", "does not list where to find the called number", "set called: [ request_uri ]")
 	}
 	for i, pl := range s.Called {
 		if pl >= places {
-			add(fmt.Sprintf("called[%d]", i), "is not a place", "use a place the edge knows")
+			add(fmt.Sprintf("called[%d]", i), "is not a known source of the called number", "use a supported source, such as request_uri")
 		}
 	}
 	for o := range Relayed {
@@ -156,28 +156,28 @@ func checkAnswer(s Spec, o Outcome) (faults []Fault) {
 	a, ok := s.Answers[o]
 	switch {
 	case !ok:
-		add("", "has no code", "write { code: ... }")
+		add("", "has no code", "set { code: ... }")
 		return faults
 	case a.Code < 400 || a.Code > 699:
-		add(".code", fmt.Sprintf("%d is not a failure response", a.Code), "write a code from 400 to 699")
+		add(".code", fmt.Sprintf("%d is not a failure response", a.Code), "use a code from 400 to 699")
 	case a.Code == 401 || a.Code == 407:
-		add(".code", fmt.Sprintf("%d asks the upstream for a password", a.Code), "write another code")
+		add(".code", fmt.Sprintf("%d is an authentication challenge", a.Code), "use a different code")
 	case o.userLevel() && slices.Contains(s.RetriesOn, a.Code):
-		add(".code", fmt.Sprintf("this upstream tries another route after %d (retries_on), and the callee would be rung twice", a.Code),
-			"write a code that is not in retries_on")
+		add(".code", fmt.Sprintf("this carrier tries another route after %d (retries_on), so the callee's phone would ring twice", a.Code),
+			"use a code that is not in retries_on")
 	}
 	if a.RetryAfter != 0 && !o.wholeEdge() {
-		add(".retry_after", "a peer may stop using the whole edge on Retry-After", "remove it; only overload and draining may have one")
+		add(".retry_after", "Retry-After can make a peer stop sending all calls to this edge", "remove it; only overload and draining can use it")
 	}
 	if a.RetryAfter < 0 || a.RetryAfter > time.Hour || a.RetryAfter%time.Second != 0 {
-		add(".retry_after", fmt.Sprintf("%s is not a number of seconds up to an hour", a.RetryAfter), "write whole seconds, such as 5s")
+		add(".retry_after", fmt.Sprintf("%s is not a whole number of seconds, up to one hour", a.RetryAfter), "use whole seconds, such as 5s")
 	}
 	if a.Cause < 0 || a.Cause > 127 {
-		add(".cause", fmt.Sprintf("%d is not a Q.850 cause", a.Cause), "write a number from 1 to 127, or 0 for none")
+		add(".cause", fmt.Sprintf("%d is not a Q.850 cause", a.Cause), "use a number from 1 to 127, or 0 for none")
 	}
 	for i := range len(a.Reason) {
 		if a.Reason[i] < ' ' || a.Reason[i] == 0x7f {
-			add(".reason", "holds a line end or another control character", "write plain words")
+			add(".reason", "contains a line break or another control character", "use plain text")
 			break
 		}
 	}

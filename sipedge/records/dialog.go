@@ -14,7 +14,7 @@ const MaxDialog = 2048
 
 // ErrTooLarge means that the parts of a dialog without which a record is of no
 // use (its names) exceed MaxDialog; such a call goes unrecorded.
-var ErrTooLarge = errors.New("dialog record over 2048 bytes: Call-ID, tags or configured names are too long")
+var ErrTooLarge = errors.New("dialog record exceeds 2048 bytes: the Call-ID, tags or configured names are too long")
 
 // ErrBadDialog means that bytes are no encoded Dialog of a known version.
 var ErrBadDialog = errors.New("not a dialog record")

@@ -39,7 +39,7 @@ type File interface {
 }
 
 // ErrLocked means that another process works in the same directory.
-var ErrLocked = errors.New("another process has it locked")
+var ErrLocked = errors.New("locked by another process")
 
 // Disk is the kernel's file system. New files are readable by owner and group
 // only: they tell who called whom.

@@ -203,7 +203,7 @@ func (j *Journal) Close(ctx context.Context) error {
 	}
 	j.mu.Unlock()
 	if err := j.ended(ctx); err != nil {
-		return fmt.Errorf("records: close dialog journal: the disk does not answer: %w", err)
+		return fmt.Errorf("records: close dialog journal: the disk is not responding: %w", err)
 	}
 	if s := j.Stats(); s.Failing {
 		return fmt.Errorf("records: close dialog journal: entries not written: %s", s.Error)

@@ -91,7 +91,7 @@ func (s *LogStats) Trouble() string {
 	case s.Failing:
 		return s.Error
 	case s.Behind > slow:
-		return "the disk has not answered for " + s.Behind.Round(time.Second).String()
+		return "the disk has not responded for " + s.Behind.Round(time.Second).String()
 	}
 	return ""
 }
@@ -102,12 +102,12 @@ func (s *LogStats) Trouble() string {
 func OpenLog(o LogOptions) (*Log, error) {
 	o = o.withDefaults()
 	if o.Name == "" {
-		return nil, errors.New("records: a log needs a name")
+		return nil, errors.New("records: log name is required")
 	}
 	l := &Log{o: o, files: shelf{o: o}, bells: newBells()}
 	torn, err := l.files.open()
 	if err != nil && !passing(err) {
-		return nil, fmt.Errorf("records: %w; is %s a directory this process may write to?", err, o.Dir)
+		return nil, fmt.Errorf("records: %w; check that %s is a writable directory", err, o.Dir)
 	}
 	if torn {
 		l.stats.Torn, l.lost, l.since = 1, 1, time.Now()
@@ -171,7 +171,7 @@ func (l *Log) Close(ctx context.Context) error {
 	}
 	l.mu.Unlock()
 	if err := l.ended(ctx); err != nil {
-		return fmt.Errorf("records: close %s: the disk does not answer: %w", l.o.Name, err)
+		return fmt.Errorf("records: close %s: the disk is not responding: %w", l.o.Name, err)
 	}
 	if s := l.Stats(); s.Failing {
 		return fmt.Errorf("records: close %s: lines not written: %s", l.o.Name, s.Error)

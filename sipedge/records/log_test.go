@@ -324,7 +324,7 @@ func TestLogNeverWaitsForTheDisk(t *testing.T) {
 			t.Errorf("%+v", s)
 		}
 		time.Sleep(slow)
-		if s = l.Stats(); s.Failing || !strings.Contains(s.Trouble(), "has not answered for 4s") {
+		if s = l.Stats(); s.Failing || !strings.Contains(s.Trouble(), "has not responded for 4s") {
 			t.Errorf("%+v: %q", s, s.Trouble())
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)

@@ -73,13 +73,13 @@ func (p *phone) await(ctx context.Context, tx sip.ClientTransaction, ring <-chan
 		case <-ring:
 			giveUp()
 		case <-silent:
-			return nil, fmt.Errorf("%w: given up, and %s had said nothing at all", ErrUnreachable, p.edge)
+			return nil, fmt.Errorf("%w: timed out with no response from %s", ErrUnreachable, p.edge)
 		case <-late:
 			return nil, fmt.Errorf("%w within %s of the CANCEL", ErrSilent, cancelWithin)
 		case <-p.lost:
-			return nil, fmt.Errorf("%w: %s has closed the connection", ErrUnreachable, p.edge)
+			return nil, fmt.Errorf("%w: %s closed the connection", ErrUnreachable, p.edge)
 		case <-tx.Done():
-			return nil, fmt.Errorf("%w: nothing seems to take SIP over %s at %s, or it does not know this host as a trunk", ErrUnreachable, p.Transport, p.edge)
+			return nil, fmt.Errorf("%w: no SIP response over %s from %s; check that the edge is listening and has this host as a trunk source", ErrUnreachable, p.Transport, p.edge)
 		}
 	}
 }
@@ -122,7 +122,7 @@ func (p *phone) talk(ctx context.Context, tx sip.ClientTransaction, ok *sip.Resp
 	}
 	p.voice.hush()
 	if p.forked.Load() {
-		r.Problems = append(r.Problems, "two branches have answered; the second one was hung up")
+		r.Problems = append(r.Problems, "two forked branches answered; the second was hung up")
 	}
 	r.Talked = Milliseconds(time.Since(answered))
 	if r.HungUpBy == "callee" {
@@ -131,9 +131,9 @@ func (p *phone) talk(ctx context.Context, tx sip.ClientTransaction, ok *sip.Resp
 	res, err := p.bye(context.WithoutCancel(ctx), ok, invited+1)
 	switch {
 	case err != nil:
-		r.Problems = append(r.Problems, "no answer to BYE: "+err.Error())
+		r.Problems = append(r.Problems, "no response to BYE: "+err.Error())
 	case !res.IsSuccess():
-		r.Problems = append(r.Problems, fmt.Sprintf("BYE was answered with %d %s", res.StatusCode, res.Reason))
+		r.Problems = append(r.Problems, fmt.Sprintf("BYE was rejected with %d %s", res.StatusCode, res.Reason))
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func (r *Report) Routing(w Want) (wrong []string) {
 	d := r.Decision
 	if d == nil {
 		if w.Side+w.Because+w.Gateway != "" {
-			say("the edge did not say what it decided: the trunk needs trust.diagnostics, or this command a token")
+			say("the edge did not report its routing decision; set trust.diagnostics on the trunk, or use an API token")
 		}
 		d = &Decision{}
 	} else {
@@ -52,7 +52,7 @@ func (r *Report) Routing(w Want) (wrong []string) {
 		}
 	}
 	if w.MaxDelay > 0 && time.Duration(r.PostDialDelay) > w.MaxDelay {
-		say("the post-dial delay was %s, more than %s", r.PostDialDelay, w.MaxDelay)
+		say("the post-dial delay was %s, above the limit of %s", r.PostDialDelay, w.MaxDelay)
 	}
 	return append(wrong, r.Problems...)
 }
@@ -95,15 +95,15 @@ func (r *Report) Listening(w Want) (wrong []string) {
 	h, s := &m.Heard, &m.Sent
 	switch {
 	case h.Sealed > 0:
-		say("%d packets came that the key in their SDP does not open", h.Sealed)
+		say("%d received packets could not be decrypted with the key in the remote SDP", h.Sealed)
 	case h.Packets == 0 && m.sends && s.Packets >= enough:
-		say("one-way audio: nothing was heard from %s, which says that it sends", m.Theirs)
+		say("one-way audio: no audio was received from %s, although its SDP indicates that it sends", m.Theirs)
 	}
 	if s.RTCP && s.Far == nil && m.takes && s.Packets >= 2*enough {
-		say("one-way audio: they report, and nothing of us: they do not hear us")
+		say("one-way audio: RTCP reports from the remote side show that it receives no audio")
 	}
 	if s.Unsent > 0 {
-		say("%d packets were not sent: this host or its firewall refused them", s.Unsent)
+		say("%d packets could not be sent: this host or its firewall blocked them", s.Unsent)
 	}
 	wrong = append(wrong, m.quality(w)...)
 	return append(wrong, m.content(w)...)
@@ -113,16 +113,16 @@ func (m *Media) quality(w Want) (wrong []string) {
 	say := func(format string, args ...any) { wrong = append(wrong, fmt.Sprintf(format, args...)) }
 	h, far := &m.Heard, m.Sent.Far
 	if w.MaxLoss > 0 && h.Loss > w.MaxLoss {
-		say("%.1f %% of what was to be heard is lost, more than %.1f %%", 100*h.Loss, 100*w.MaxLoss)
+		say("inbound packet loss was %.1f%%, above the limit of %.1f%%", 100*h.Loss, 100*w.MaxLoss)
 	}
 	if w.MaxLoss > 0 && far != nil && far.Loss > w.MaxLoss {
-		say("they miss %.1f %% of what we send, more than %.1f %%", 100*far.Loss, 100*w.MaxLoss)
+		say("outbound packet loss was %.1f%%, above the limit of %.1f%%", 100*far.Loss, 100*w.MaxLoss)
 	}
 	if w.MaxJitter > 0 && time.Duration(h.Jitter) > w.MaxJitter {
-		say("the mean jitter is %s, more than %s", h.Jitter, w.MaxJitter)
+		say("mean jitter was %s, above the limit of %s", h.Jitter, w.MaxJitter)
 	}
 	if w.MinMOS > 0 && h.MOS > 0 && h.MOS < w.MinMOS {
-		say("MOS is %.2f, less than %.2f", h.MOS, w.MinMOS)
+		say("MOS was %.2f, below the minimum of %.2f", h.MOS, w.MinMOS)
 	}
 	return wrong
 }
@@ -130,17 +130,17 @@ func (m *Media) quality(w Want) (wrong []string) {
 func (m *Media) content(w Want) (wrong []string) {
 	say := func(format string, args ...any) { wrong = append(wrong, fmt.Sprintf(format, args...)) }
 	if w.Echo && m.Echo == nil {
-		say("our own tone did not come back")
+		say("the test tone was not echoed back")
 	}
 	if w.Digits && !m.DTMF.Echoed() {
-		say("the digits %s were pressed; %s came back", orNone(m.DTMF.Pressed), orNone(m.DTMF.Told+m.DTMF.Dialled))
+		say("sent DTMF digits %s, but received %s", orNone(m.DTMF.Pressed), orNone(m.DTMF.Told+m.DTMF.Dialled))
 	}
 	if w.Tone != 0 && (m.Tone == nil || math.Abs(float64(m.Tone.Hertz-w.Tone)) > 10) {
-		heard := "no tone at all"
+		heard := "no tone"
 		if m.Tone != nil {
-			heard = fmt.Sprintf("one of %d Hz", m.Tone.Hertz)
+			heard = fmt.Sprintf("%d Hz", m.Tone.Hertz)
 		}
-		say("a tone of %d Hz was to be heard, and there was %s", w.Tone, heard)
+		say("expected a %d Hz tone, but received %s", w.Tone, heard)
 	}
 	return wrong
 }

@@ -79,7 +79,7 @@ func resolve(ctx context.Context, edge string, t Transport) (at netip.AddrPort, 
 	}
 	n, err := strconv.ParseUint(service, 10, 16)
 	if err != nil || n == 0 {
-		return at, fmt.Errorf("%q names no port: write host:port", edge)
+		return at, fmt.Errorf("%q has no port; use host:port", edge)
 	}
 	host = trimBrackets(host)
 	if a, err := netip.ParseAddr(host); err == nil {

@@ -107,9 +107,9 @@ func (p *phone) authorized(challenge *sip.Response) (*sip.Request, error) {
 		return p.bound(req), nil
 	}
 	if failed == nil {
-		failed = fmt.Errorf("without %s", ask)
+		failed = fmt.Errorf("no %s header", ask)
 	}
-	return nil, fmt.Errorf("a password is asked for in a way that cannot be answered: %w", failed)
+	return nil, fmt.Errorf("cannot respond to the authentication challenge: %w", failed)
 }
 
 // cancellation takes the INVITE back. It has the Via of the INVITE alone, by

@@ -55,7 +55,7 @@ type described struct {
 	lines     []string
 }
 
-var errNoAudio = errors.New("its SDP has no audio in PCMU or PCMA")
+var errNoAudio = errors.New("the remote SDP has no PCMU or PCMA audio")
 
 // read understands a description of the other side. It reads as leniently as
 // the edge does: what is on the wire is not always what RFC 8866 allows.
@@ -162,7 +162,7 @@ func (v *voice) write(to *described) []byte {
 	}
 	b, err := s.Marshal()
 	if err != nil {
-		panic("testcall: our own SDP cannot be written: " + err.Error())
+		panic("testcall: cannot encode the local SDP: " + err.Error())
 	}
 	return b
 }

@@ -55,8 +55,8 @@ type Header struct{ Name, Value string }
 
 // Errors a caller can act on.
 var (
-	ErrUnreachable = errors.New("the edge cannot be reached")
-	ErrSilent      = errors.New("no final answer came")
+	ErrUnreachable = errors.New("the edge is unreachable")
+	ErrSilent      = errors.New("no final response")
 )
 
 // How long the caller waits for what must come.
@@ -72,9 +72,9 @@ func (c Call) Check() error { return c.defaults() }
 func (c *Call) defaults() error {
 	switch {
 	case c.Edge == "":
-		return errors.New("testcall: no edge to call through")
+		return errors.New("testcall: no edge address specified")
 	case c.To == "":
-		return errors.New("testcall: nobody to call")
+		return errors.New("testcall: no called number specified")
 	}
 	if c.Transport == "" {
 		c.Transport = UDP

@@ -154,20 +154,20 @@ func TestVerdicts(t *testing.T) {
 		t.Fatalf("%v %v", r.Routing(want), r.Listening(want))
 	}
 	for says, spoil := range map[string]func(*Report){
-		"not 2xx":              func(r *Report) { r.Code = 486 },
-		"the side was legacy":  func(r *Report) { r.Decision.RoutingAuthority = "legacy" },
-		"did not say what":     func(r *Report) { r.Decision = nil },
-		"post-dial delay":      func(r *Report) { r.PostDialDelay = Milliseconds(3 * time.Second) },
-		"nothing was heard":    func(r *Report) { r.Media.Heard = Heard{} },
-		"do not hear us":       func(r *Report) { r.Media.Sent.Far = nil },
-		"does not open":        func(r *Report) { r.Media.Heard.Sealed = 3 },
-		"5.0 % of what was to": func(r *Report) { r.Media.Heard.Loss = 0.05 },
-		"they miss":            func(r *Report) { r.Media.Sent.Far.Loss = 0.05 },
-		"mean jitter":          func(r *Report) { r.Media.Heard.Jitter = Milliseconds(time.Second) },
-		"MOS":                  func(r *Report) { r.Media.Heard.MOS = 2 },
-		"did not come back":    func(r *Report) { r.Media.Echo = nil },
-		"were pressed":         func(r *Report) { r.Media.DTMF.Told = "1" },
-		"had no SDP":           func(r *Report) { r.Media = nil },
+		"not 2xx":                             func(r *Report) { r.Code = 486 },
+		"the side was legacy":                 func(r *Report) { r.Decision.RoutingAuthority = "legacy" },
+		"did not report its routing decision": func(r *Report) { r.Decision = nil },
+		"post-dial delay":                     func(r *Report) { r.PostDialDelay = Milliseconds(3 * time.Second) },
+		"no audio was received":               func(r *Report) { r.Media.Heard = Heard{} },
+		"it receives no audio":                func(r *Report) { r.Media.Sent.Far = nil },
+		"could not be decrypted":              func(r *Report) { r.Media.Heard.Sealed = 3 },
+		"inbound packet loss was 5.0%":        func(r *Report) { r.Media.Heard.Loss = 0.05 },
+		"outbound packet loss":                func(r *Report) { r.Media.Sent.Far.Loss = 0.05 },
+		"mean jitter":                         func(r *Report) { r.Media.Heard.Jitter = Milliseconds(time.Second) },
+		"MOS":                                 func(r *Report) { r.Media.Heard.MOS = 2 },
+		"was not echoed back":                 func(r *Report) { r.Media.Echo = nil },
+		"sent DTMF digits":                    func(r *Report) { r.Media.DTMF.Told = "1" },
+		"had no SDP":                          func(r *Report) { r.Media = nil },
 	} {
 		r := good()
 		spoil(r)

@@ -33,12 +33,12 @@ const sampleRate = sound.Rate
 func (s *Sound) defaults() error {
 	s.Codec = strings.ToUpper(s.Codec)
 	if s.Codec != "" && s.Codec != "PCMU" && s.Codec != "PCMA" {
-		return fmt.Errorf("testcall: codec %q is neither PCMU nor PCMA", s.Codec)
+		return fmt.Errorf("testcall: codec %q must be PCMU or PCMA", s.Codec)
 	}
 	s.DTMF = strings.ToUpper(s.DTMF)
 	for _, d := range s.DTMF {
 		if !strings.ContainsRune(sound.Digits, d) {
-			return fmt.Errorf("testcall: %q is no digit of a telephone; there are %s", d, sound.Digits)
+			return fmt.Errorf("testcall: %q is not a DTMF digit; use %s", d, sound.Digits)
 		}
 	}
 	if len(s.DTMF) > maxDigits {
@@ -93,7 +93,7 @@ func newVoice(s Sound, local netip.Addr) (*voice, error) {
 		v.rtp.Close()
 	}
 	if v.rtcp == nil {
-		return nil, fmt.Errorf("no two ports side by side are free for media: %w", err)
+		return nil, fmt.Errorf("no adjacent pair of media ports is free: %w", err)
 	}
 	var seed [21]byte
 	_, _ = rand.Read(seed[:]) // never fails (crypto/rand)
@@ -163,8 +163,8 @@ func (v *voice) answer(offer []byte) ([]byte, error) {
 }
 
 var (
-	errNoKeys  = errors.New("it offers no SRTP key that we know, and SRTP was asked for")
-	errOnlyRTP = errors.New("it wants SRTP, which was not offered")
+	errNoKeys  = errors.New("SRTP was requested, but the remote SDP has no supported key")
+	errOnlyRTP = errors.New("the remote SDP requires SRTP, which was not offered")
 )
 
 // adopt puts a description of the other side into force. The lock is held.

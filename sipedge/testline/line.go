@@ -46,6 +46,9 @@ const (
 // Names lists the lines there are, as people write them.
 const Names = "milliwatt, silence, echo, readback, meter, announce-CODE, ring, busy, reject-CODE; behind a name, or alone, .answer-after-SECONDS and .hangup-after-SECONDS"
 
+// validNames is the list in error messages. The value of Names is part of the Go API.
+const validNames = "milliwatt, silence, echo, readback, meter, announce-CODE, ring, busy and reject-CODE; .answer-after-SECONDS and .hangup-after-SECONDS can follow a name or be used alone"
+
 var contents = map[string]Line{
 	"milliwatt": {Content: Milliwatt}, "silence": {Content: Silence}, "echo": {Content: Echo}, "readback": {Content: Readback}, "meter": {Content: Meter},
 	"ring": {Rings: true}, "busy": {Code: 486},
@@ -65,10 +68,10 @@ func Parse(name string) (l Line, err error) {
 		}
 	}
 	if l.HangUpAfter > 0 && (l.Code != 0 || l.Rings) {
-		return Line{}, fmt.Errorf("%q never answers and cannot hang up after a time", name)
+		return Line{}, fmt.Errorf("%q never answers, so it cannot use hangup-after", name)
 	}
 	if l.Rings && l.AnswerAfter > 0 {
-		return Line{}, fmt.Errorf("%q rings for ever and cannot answer after a time", name)
+		return Line{}, fmt.Errorf("%q rings indefinitely, so it cannot use answer-after", name)
 	}
 	return l, nil
 }
@@ -77,11 +80,11 @@ func Parse(name string) (l Line, err error) {
 func (l *Line) take(word string, at int) error {
 	cut := strings.LastIndexByte(word, '-')
 	if cut < 0 {
-		return fmt.Errorf("%q is no test line; there are %s", word, Names)
+		return fmt.Errorf("unknown test line %q; valid names are %s", word, validNames)
 	}
 	n, err := strconv.Atoi(word[cut+1:])
 	if err != nil || n < 0 || len(word[cut+1:]) > 4 {
-		return fmt.Errorf("%q is no test line; there are %s", word, Names)
+		return fmt.Errorf("unknown test line %q; valid names are %s", word, validNames)
 	}
 	switch kind := word[:cut]; {
 	case kind == "reject" && at == 0:
@@ -97,20 +100,20 @@ func (l *Line) take(word string, at int) error {
 		l.HangUpAfter = time.Duration(n) * time.Second
 		return within(word, l.HangUpAfter, Longest)
 	}
-	return fmt.Errorf("%q is no test line, or stands there twice; there are %s", word, Names)
+	return fmt.Errorf("unknown or repeated test line %q; valid names are %s", word, validNames)
 }
 
 // refusal: a line redirects nobody, and 401 and 407 would want a challenge.
 func refusal(word string, code int) error {
 	if code < 400 || code > 699 || code == 401 || code == 407 || code == 487 {
-		return fmt.Errorf("%q: %d is no failure that a line can answer with; write a code from 400 to 699 other than 401, 407 and 487", word, code)
+		return fmt.Errorf("%q: a test line cannot respond with %d; use a code from 400 to 699 other than 401, 407 and 487", word, code)
 	}
 	return nil
 }
 
 func within(word string, d, longest time.Duration) error {
 	if d <= 0 || d > longest {
-		return fmt.Errorf("%q: write seconds from 1 to %d", word, int(longest.Seconds()))
+		return fmt.Errorf("%q: use 1 to %d seconds", word, int(longest.Seconds()))
 	}
 	return nil
 }

@@ -39,8 +39,8 @@ type Terms struct {
 
 // Why an offer cannot be answered, or an answer not be taken.
 var (
-	ErrNoCodec  = errors.New("no audio over RTP in PCMU or PCMA")
-	ErrRejected = errors.New("the answer takes no audio")
+	ErrNoCodec  = errors.New("no PCMU or PCMA audio over RTP")
+	ErrRejected = errors.New("the SDP answer rejects the audio stream")
 )
 
 // maxFrame bounds the ptime that is honoured.
@@ -62,7 +62,7 @@ func read(b []byte, policy *sdp.Policy) (*body, error) {
 		return nil, err
 	}
 	if err := d.whole.Unmarshal(b); err != nil {
-		return nil, fmt.Errorf("SDP cannot be read: %w", err)
+		return nil, fmt.Errorf("invalid SDP: %w", err)
 	}
 	if len(d.mine.Media) != len(d.whole.MediaDescriptions) {
 		return nil, sdp.ErrBadMedia

@@ -30,7 +30,7 @@ func (l *Layer) acceptLoop(i uint8) {
 		}
 		l.counters.AcceptErrors.Add(1)
 		if wait == 0 {
-			l.o.Logf(int(slog.LevelWarn), "accepting connections failed, going on", "listener", p.Name, "error", err)
+			l.o.Logf(int(slog.LevelWarn), "cannot accept connections; retrying", "listener", p.Name, "error", err)
 		}
 		if errors.Is(err, net.ErrClosed) {
 			return // closed by somebody else: nothing more will come

@@ -135,7 +135,7 @@ func atLeast12(c *tls.Config) *tls.Config {
 // may have brought another Config than the one atLeast12 saw.
 func secure(s tls.ConnectionState) error {
 	if s.Version < tls.VersionTLS12 {
-		return fmt.Errorf("transport: peer speaks %s; 1.2 is needed", tls.VersionName(s.Version))
+		return fmt.Errorf("transport: peer uses %s; TLS 1.2 or later is required", tls.VersionName(s.Version))
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 func (l *Layer) Connect(p Proto, listener uint8, to netip.AddrPort, t *TLSTarget) (Flow, error) {
 	switch {
 	case int(listener) >= len(l.ports) || l.ports[listener].Proto != p || p == UDP:
-		return Flow{}, fmt.Errorf("transport: listener %d does not speak %s", listener, p)
+		return Flow{}, fmt.Errorf("transport: listener %d does not support %s", listener, p)
 	case !to.Addr().IsValid() || to.Port() == 0:
 		return Flow{}, fmt.Errorf("transport: no address to connect to (%s)", to)
 	case p == TLS && (t == nil || t.Config == nil):

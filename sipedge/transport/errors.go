@@ -7,19 +7,19 @@ import (
 )
 
 var (
-	ErrGone      = errors.New("transport: connection is gone")
-	ErrFull      = errors.New("transport: queue of the connection is full")
-	ErrWithdrawn = errors.New("transport: connection was not made in time")
-	ErrNotMade   = errors.New("transport: connection could not be made")
+	ErrGone      = errors.New("transport: connection lost")
+	ErrFull      = errors.New("transport: send queue is full")
+	ErrWithdrawn = errors.New("transport: connection timed out")
+	ErrNotMade   = errors.New("transport: connection failed")
 	ErrClosed    = errors.New("transport: closed")
 	ErrLimit     = errors.New("transport: too many connections, raise MaxConns")
 	ErrIdle      = errors.New("transport: connection was idle")
-	ErrSlow      = errors.New("transport: message did not end in time")
-	ErrGarbage   = errors.New("transport: stream is not SIP any more")
+	ErrSlow      = errors.New("transport: timed out reading a message")
+	ErrGarbage   = errors.New("transport: stream contains non-SIP data")
 )
 
 // errAnswered is ErrGarbage of which the peer was told.
-var errAnswered = fmt.Errorf("%w; the peer was told", ErrGarbage)
+var errAnswered = fmt.Errorf("%w; an error response was sent", ErrGarbage)
 
 // dialError is a connection that could not be made: ErrNotMade to errors.Is.
 type dialError struct {
@@ -38,11 +38,11 @@ func bindError(l Listener, err error) error {
 	why := err.Error()
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
-		why = "the port is in use; stop the program that holds it or choose another port"
+		why = "the port is in use; stop the program that is using it, or choose another port"
 	case errors.Is(err, syscall.EACCES):
 		why = "not permitted; ports below 1024 need CAP_NET_BIND_SERVICE"
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		why = "this machine has no such address; listen on one it has or on 0.0.0.0"
+		why = "this host does not have that address; use one of its addresses or 0.0.0.0"
 	}
 	return &BindError{Listener: l, Err: err, text: fmt.Sprintf("listener %s (%s %s): %s", l.Name, l.Proto, l.Address, why)}
 }

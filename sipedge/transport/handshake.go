@@ -87,7 +87,7 @@ func verify(s *tls.ConnectionState, authorities *x509.CertPool) error {
 		return nil
 	}
 	if authorities == nil { // x509 would take those of this machine
-		return errors.New("transport: no authority for client certificates is configured")
+		return errors.New("transport: no CA is configured for client certificates")
 	}
 	between := x509.NewCertPool()
 	for _, c := range s.PeerCertificates[1:] {

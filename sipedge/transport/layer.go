@@ -49,7 +49,7 @@ func Open(ctx context.Context, o Options, sink Sink) (*Layer, error) {
 	l.conns.init()
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	if len(o.Listeners) > 256 {
-		return nil, fmt.Errorf("transport: %d listeners; at most 256 are possible", len(o.Listeners))
+		return nil, fmt.Errorf("transport: %d listeners; the limit is 256", len(o.Listeners))
 	}
 	for i := range o.Listeners {
 		p, err := l.bind(ctx, i)
@@ -155,7 +155,7 @@ func (l *Layer) Names(f Flow) []string {
 
 func (l *Layer) sendDatagram(f Flow, b []byte) error {
 	if int(f.Listener) >= len(l.ports) || len(l.ports[f.Listener].sockets) == 0 {
-		return fmt.Errorf("transport: listener %d is no UDP socket", f.Listener)
+		return fmt.Errorf("transport: listener %d is not a UDP socket", f.Listener)
 	}
 	sockets := l.ports[f.Listener].sockets
 	var err error

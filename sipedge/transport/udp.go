@@ -45,7 +45,7 @@ func newSocket(l *Layer, listener uint8, pc net.PacketConn) (*socket, error) {
 		return s, err
 	}
 	if got := k.room(); got < wanted {
-		l.o.Logf(int(slog.LevelWarn), "the kernel gave a small receive buffer; raise net.core.rmem_max",
+		l.o.Logf(int(slog.LevelWarn), "UDP receive buffer is smaller than requested; raise net.core.rmem_max",
 			"listener", l.o.Listeners[listener].Name, "bytes", got, "wanted", wanted)
 	}
 	s.kernel, s.pc = k, nil
@@ -84,7 +84,7 @@ func (s *socket) read() {
 		}
 		s.l.counters.ReadErrors.Add(1)
 		if wait == 0 {
-			s.l.o.Logf(int(slog.LevelWarn), "reading datagrams failed, going on", "listener", s.l.ports[s.listener].Name, "error", err)
+			s.l.o.Logf(int(slog.LevelWarn), "cannot read datagrams; retrying", "listener", s.l.ports[s.listener].Name, "error", err)
 		}
 		if errors.Is(err, net.ErrClosed) {
 			return // closed by somebody else: nothing more will come

@@ -207,7 +207,7 @@ func (k *kernelSocket) send(b []byte, to netip.AddrPort, local netip.Addr) error
 	var name rawudp.Name
 	size := rawudp.Put(&name, to, k.six)
 	if size == 0 {
-		return &net.AddrError{Err: "not reachable from a socket of this family", Addr: to.String()}
+		return &net.AddrError{Err: "address family does not match the socket", Addr: to.String()}
 	}
 	if !k.enter() {
 		return net.ErrClosed

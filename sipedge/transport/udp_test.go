@@ -201,7 +201,7 @@ func TestOpenSaysWhatIsWrong(t *testing.T) {
 	held := dialUDPListener(t)
 	for _, c := range []struct{ spec, want string }{
 		{"udp " + held.String(), "listener udp " + held.String() + " (udp " + held.String() + "): the port is in use"},
-		{"tcp 192.0.2.77:5060", "no such address"},
+		{"tcp 192.0.2.77:5060", "does not have that address"},
 		{"tls 127.0.0.1:0", "certificate"},
 	} {
 		_, err := Open(t.Context(), Options{Listeners: listeners("udp 127.0.0.1:0", c.spec)}, &recorder{})

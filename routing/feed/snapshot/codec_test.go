@@ -107,7 +107,7 @@ func TestTornAnywhereIsRefused(t *testing.T) {
 			t.Fatalf("cut at %d of %d: %q", at, len(file), why)
 		}
 	}
-	if why := refusal(append(slices.Clone(file), 0)); !strings.Contains(why, "follows its end") {
+	if why := refusal(append(slices.Clone(file), 0)); !strings.Contains(why, "unexpected data after the end") {
 		t.Fatal(why)
 	}
 }
@@ -156,11 +156,11 @@ func TestForeignFilesAreRefusedByName(t *testing.T) {
 	h := head()
 	h.Prefix = "elsewhere"
 	for want, file := range map[string][]byte{
-		"version 3":                 newer.Bytes(),
-		"no snapshot of numbers":    other.Bytes(),
-		`redis prefix "elsewhere"`:  encoded(t, h, filled(3)),
-		"a checksum does not match": []byte("PK\x03\x04 and whatever comes after it"),
-		"torn":                      nil,
+		"version 3":                newer.Bytes(),
+		"not a number snapshot":    other.Bytes(),
+		`redis prefix "elsewhere"`: encoded(t, h, filled(3)),
+		"checksum mismatch":        []byte("PK\x03\x04 and whatever comes after it"),
+		"torn":                     nil,
 	} {
 		if why := refusal(file); !strings.Contains(why, want) {
 			t.Errorf("%q does not say %q", why, want)

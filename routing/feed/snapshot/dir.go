@@ -40,7 +40,7 @@ func Open(path string) (*Dir, error) {
 	}
 	for _, generation := range left {
 		if err := os.Remove(d.file(generation, tempAfter)); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return nil, fmt.Errorf("snapshots: what was left half written cannot be removed: %w", err)
+			return nil, fmt.Errorf("snapshots: cannot remove a partially written file: %w", err)
 		}
 	}
 	there, err := d.names(nameAfter)

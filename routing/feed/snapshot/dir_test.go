@@ -68,9 +68,9 @@ func TestTwoGenerationsAreKept(t *testing.T) {
 // table, and the one before is used, and outlives the next write.
 func TestABadOneLeavesTheOneBefore(t *testing.T) {
 	for name, spoil := range map[string]func([]byte) []byte{
-		"it is torn":                 func(b []byte) []byte { return b[:len(b)-3] },
-		"a checksum does not match":  func(b []byte) []byte { b[len(b)/2] ^= 4; return b },
-		"it is torn: it ends before": func([]byte) []byte { return nil },
+		"file is truncated":     func(b []byte) []byte { return b[:len(b)-3] },
+		"checksum mismatch":     func(b []byte) []byte { b[len(b)/2] ^= 4; return b },
+		"the file is truncated": func([]byte) []byte { return nil },
 		"redis prefix \"elsewhere\"": func([]byte) []byte {
 			h := head()
 			h.Prefix = "elsewhere"

@@ -43,9 +43,9 @@ func (f *frames) write(kind byte, payload []byte) error {
 }
 
 var (
-	errTorn   = errors.New("it is torn: it ends before its end")
-	errCheck  = errors.New("it is damaged: a checksum does not match")
-	errLonger = errors.New("it is damaged: something follows its end")
+	errTorn   = errors.New("the file is truncated")
+	errCheck  = errors.New("the file is corrupt: checksum mismatch")
+	errLonger = errors.New("the file is corrupt: unexpected data after the end")
 )
 
 // unframed reads them back.
@@ -135,7 +135,7 @@ func (w *words) done(kind byte) error {
 	return nil
 }
 
-func wrong(kind byte) error { return fmt.Errorf("it is damaged: a frame %q makes no sense", kind) }
+func wrong(kind byte) error { return fmt.Errorf("the file is corrupt: invalid frame %q", kind) }
 
 func appendText[T ~string](b []byte, s T) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s))), s...)

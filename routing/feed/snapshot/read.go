@@ -16,7 +16,7 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string {
-	return fmt.Sprintf("snapshot %s is refused: %s", e.Path, e.Problem)
+	return fmt.Sprintf("cannot use snapshot %s: %s", e.Path, e.Problem)
 }
 
 func (e *RefusedError) Unwrap() error { return e.Problem }
@@ -80,11 +80,11 @@ func (r *reader) head(prefix string) (h Head, err error) {
 	}
 	rest, ok := bytes.CutPrefix(payload, []byte(magic))
 	if kind != kindHead || !ok {
-		return h, fmt.Errorf("it is no snapshot of numbers")
+		return h, fmt.Errorf("the file is not a number snapshot")
 	}
 	w := &words{b: rest}
 	if r.version = w.uint(); (r.version < Version || r.version > currentVersion) && !w.bad {
-		return h, fmt.Errorf("it is of version %d, and this edge reads versions %d to %d; it was written by another release", r.version, Version, currentVersion)
+		return h, fmt.Errorf("the file has format version %d from another release; this edge reads versions %d to %d", r.version, Version, currentVersion)
 	}
 	if h, err = readHead(w); err != nil {
 		return h, err
@@ -96,7 +96,7 @@ func (r *reader) head(prefix string) (h Head, err error) {
 		}
 	}
 	if h.Prefix != prefix {
-		return h, fmt.Errorf("it holds the numbers of another store: redis prefix %.64q, not %.64q", h.Prefix, prefix)
+		return h, fmt.Errorf("the file was written for redis prefix %.64q, not %.64q", h.Prefix, prefix)
 	}
 	return h, nil
 }

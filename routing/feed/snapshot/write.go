@@ -65,7 +65,7 @@ func (w *writer) record(e *routing.Entry) error {
 	w.records = appendText(appendText(appendText(b, e.Customer), e.Destinations.Legacy), e.Destinations.SpeakOps)
 	w.count++
 	if len(e.Customer) > maxText {
-		return fmt.Errorf("%s: customer_assignment has %d bytes; at most %d fit into a snapshot", e.PublicNumber, len(e.Customer), maxText)
+		return fmt.Errorf("%s: customer_assignment is %d bytes long; the snapshot limit is %d", e.PublicNumber, len(e.Customer), maxText)
 	}
 	if len(w.records) < payload && len(w.shared) < payload {
 		return nil

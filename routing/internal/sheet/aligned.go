@@ -67,7 +67,7 @@ func (c columns) rows(in io.Reader, _ int) rowSource {
 		}
 		cells, ok := c.split(text)
 		if !ok {
-			return l.number, nil, &Error{Line: l.number, Found: "a row that is not aligned with the headings", Expected: "columns aligned by spaces, or else CSV or tab-separated text", Row: true}
+			return l.number, nil, &Error{Line: l.number, Found: "a row that is not aligned with the headings", Expected: "space-aligned columns, CSV or tab-separated text", Row: true}
 		}
 		return l.number, cells, nil
 	}

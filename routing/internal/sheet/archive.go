@@ -50,7 +50,7 @@ func unzip(in io.Reader) (io.Reader, bool, error) {
 		case name == "xl/workbook.bin":
 			return nil, false, unfit("a binary Excel workbook (.xlsb)", saveAs)
 		case name == "word/document.xml":
-			return nil, false, unfit("a Word document", "its table as CSV or an Excel workbook")
+			return nil, false, unfit("a Word document", "the table saved as CSV or an Excel workbook")
 		case name == "index/document.iwa":
 			return nil, false, unfit("an Apple Numbers document", saveAs)
 		case path.Base(name) == "workbook.xml":
@@ -62,9 +62,9 @@ func unzip(in io.Reader) (io.Reader, bool, error) {
 	const encrypted = 1 // general purpose flag of the zip format
 	switch {
 	case len(names) != 1:
-		return nil, false, unfit(fmt.Sprintf("a zip archive of %d files %.60q", len(names), names[:min(len(names), 5)]), "one file; unpack the archive and name the file to read")
+		return nil, false, unfit(fmt.Sprintf("a zip archive of %d files %.60q", len(names), names[:min(len(names), 5)]), "one file; unpack the archive and select the file to read")
 	case only.Flags&encrypted != 0:
-		return nil, false, unfit("a zip archive with a password", "the unpacked file")
+		return nil, false, unfit("a password-protected zip archive", "the unpacked file")
 	case only.UncompressedSize64 > maxArchived:
 		return nil, false, errArchiveSize
 	}

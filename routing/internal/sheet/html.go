@@ -43,9 +43,9 @@ func (f *Finder) html(in io.Reader) (*Table, error) {
 	case !errors.Is(z.Err(), io.EOF):
 		return nil, z.Err()
 	case len(d.open) > 0:
-		return nil, unfit("an HTML table that does not end", "the complete file; download it again")
+		return nil, unfit("a truncated HTML table", "the complete file; download it again")
 	case !d.found:
-		return nil, unfit("a web page or XML without an HTML table of numbers", saveAs+"; a portal sends its login page when a session has expired")
+		return nil, unfit("a web page or XML without an HTML table of numbers", saveAs+"; this may be the portal's login page, if your session expired")
 	}
 	return f.choose(d.tables)
 }

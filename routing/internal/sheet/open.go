@@ -46,7 +46,7 @@ func open(r io.Reader, named string, unpacked bool) (*bufio.Reader, Form, error)
 	code := encoding.Encoding(encoding.Nop)
 	if named != "" {
 		if code, err = htmlindex.Get(named); err != nil {
-			return nil, Text, unfit("the encoding "+named, "a name such as windows-1252, windows-1251, iso-8859-15 or shift_jis")
+			return nil, Text, unfit("unknown encoding "+named, "a name such as windows-1252, windows-1251, iso-8859-15 or shift_jis")
 		}
 	}
 	marked := bytes.HasPrefix(some, []byte("\xff\xfe")) || bytes.HasPrefix(some, []byte("\xfe\xff"))
@@ -55,7 +55,7 @@ func open(r io.Reader, named string, unpacked bool) (*bufio.Reader, Form, error)
 	case wide != nil:
 		code = wide
 	case bytes.IndexByte(some, 0) >= 0:
-		return nil, Text, unfit("bytes that are no text", "CSV, JSON or an Excel workbook; was the file written to its end?")
+		return nil, Text, unfit("binary data", "CSV, JSON or an Excel workbook; check that the file is complete")
 	}
 	if marked || code != encoding.Nop {
 		in = bufio.NewReaderSize(transform.NewReader(in, unicode.BOMOverride(code.NewDecoder())), sample)
@@ -96,13 +96,13 @@ func unsupported(some []byte) error {
 	case is("PK\x03\x04") && bytes.Contains(some[:min(len(some), 200)], []byte("opendocument")):
 		return unfit("an OpenDocument file", saveAs)
 	case is("\xd0\xcf\x11\xe0"):
-		return unfit("an old Excel workbook, or one with a password", saveAs)
+		return unfit("an old (.xls) or password-protected Excel workbook", saveAs)
 	case is("MIME-Version:"):
 		return unfit("a web archive or an email", saveAs)
 	case is("%PDF"):
-		return unfit("a PDF", "the list that it was printed from")
+		return unfit("a PDF", "the original spreadsheet or CSV file")
 	case is("{\\rtf"):
-		return unfit("a text of a word processor", "a plain text, CSV or an Excel workbook")
+		return unfit("an RTF document", "plain text, CSV or an Excel workbook")
 	case is("7z\xbc\xaf"), is("Rar!\x1a"), is("\xfd7zXZ"), is("\x28\xb5\x2f\xfd"), is("BZh91AY"):
 		return unfit("an archive that is neither zip nor gzip", "the unpacked file")
 	}

@@ -114,14 +114,18 @@ func (t *Table) Next() (line int, cells []string, err error) {
 			return line, cells, nil
 		}
 		if len(cells) > len(t.Head) && (t.wide || empty(cells[len(t.Head):])) {
-			t.finder.outside("the area right of the table", line, cells[len(t.Head):])
+			t.finder.outside("the area to the right of the table", line, cells[len(t.Head):])
 			cells = cells[:len(t.Head)]
 		}
 		for t.wide && len(cells) < len(t.Head) {
 			cells = append(cells, "")
 		}
 		if len(cells) != len(t.Head) {
-			return line, nil, &Error{Line: line, Found: fmt.Sprintf("%d columns", len(cells)), Expected: fmt.Sprintf("%d, as in the head line", len(t.Head)), Row: true}
+			found := fmt.Sprintf("%d columns", len(cells))
+			if len(cells) == 1 {
+				found = "1 column"
+			}
+			return line, nil, &Error{Line: line, Found: found, Expected: fmt.Sprintf("%d, as in the header row", len(t.Head)), Row: true}
 		}
 		return line, cells, nil
 	}
@@ -295,7 +299,7 @@ func (f *Finder) choose(sheets []*Table) (*Table, error) {
 	case best == nil:
 		return nil, unfit("a workbook without sheets", saveAs)
 	case len(ties) > 1:
-		return nil, unfit("numbers in the sheets "+strings.Join(ties, " and "), "one of them, by --sheet NAME")
+		return nil, unfit("numbers in the sheets "+strings.Join(ties, " and "), "one sheet; select it with --sheet NAME")
 	}
 	for _, t := range sheets {
 		for place := "sheet " + strconv.Quote(t.Sheet); t != best; {

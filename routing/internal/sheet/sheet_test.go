@@ -57,11 +57,11 @@ func TestTables(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]Error{
-		"number,b\n+1\n":       {2, "1 columns", "2, as in the head line", true},
-		"number,b\n+1,x,y\n":   {2, "3 columns", "2, as in the head line", true},
-		"number,b\n+1,\"x\n":   {2, `at byte 7 what is no CSV (extraneous or missing " in quoted-field)`, "CSV as in RFC 4180; what follows was not read", false},
-		"\xd0\xcf\x11\xe0\xa1": {0, "an old Excel workbook, or one with a password", `the sheet saved as .xlsx or as "CSV UTF-8"`, false},
-		"PK\x03\x04broken":     {0, "a workbook that cannot be read (zip: not a valid zip file)", `the sheet saved anew, or as "CSV UTF-8"`, false},
+		"number,b\n+1\n":       {2, "1 column", "2, as in the header row", true},
+		"number,b\n+1,x,y\n":   {2, "3 columns", "2, as in the header row", true},
+		"number,b\n+1,\"x\n":   {2, `invalid CSV at byte 7 (extraneous or missing " in quoted-field)`, "RFC 4180 CSV; the rest of the file was not read", false},
+		"\xd0\xcf\x11\xe0\xa1": {0, "an old (.xls) or password-protected Excel workbook", `the sheet saved as .xlsx or as "CSV UTF-8"`, false},
+		"PK\x03\x04broken":     {0, "a workbook that cannot be read (zip: not a valid zip file)", `a valid workbook; save it again, or save the sheet as "CSV UTF-8"`, false},
 	} {
 		var got *Error
 		if _, err := read(strings.NewReader(text)); !errors.As(err, &got) || *got != want {

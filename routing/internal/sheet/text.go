@@ -95,7 +95,7 @@ func unreadable(err error) error {
 	if !errors.As(err, &syntax) {
 		return err
 	}
-	return &Error{Line: syntax.Line, Found: fmt.Sprintf("at byte %d what is no CSV (%v)", syntax.Column, syntax.Err), Expected: "CSV as in RFC 4180; what follows was not read"}
+	return &Error{Line: syntax.Line, Found: fmt.Sprintf("invalid CSV at byte %d (%v)", syntax.Column, syntax.Err), Expected: "RFC 4180 CSV; the rest of the file was not read"}
 }
 
 // looseCSV reads text whose writer may or may not quote cells. A quote is literal
@@ -201,7 +201,7 @@ type lineLimit struct {
 
 func (l *lineLimit) Read(b []byte) (int, error) {
 	if l.length > maxLine {
-		return 0, &Error{Line: l.line + 1, Found: fmt.Sprintf("a line of more than %d MiB", maxLine>>20), Expected: "one row on each line"}
+		return 0, &Error{Line: l.line + 1, Found: fmt.Sprintf("a line of more than %d MiB", maxLine>>20), Expected: "one row per line"}
 	}
 	n, err := l.r.Read(b)
 	if i := bytes.LastIndexByte(b[:n], '\n'); i >= 0 {

@@ -19,7 +19,7 @@ const (
 	maxInMemory = 64 << 20 // of one sheet; a larger one goes through a temporary file
 )
 
-const saveAgain = "the sheet saved anew, or as \"CSV UTF-8\""
+const saveAgain = "a valid workbook; save it again, or save the sheet as \"CSV UTF-8\""
 
 func unreadableWorkbook(err error) *Error {
 	return unfit("a workbook that cannot be read ("+err.Error()+")", saveAgain)

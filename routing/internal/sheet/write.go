@@ -29,7 +29,7 @@ func NewWriter(to io.Writer) (*Writer, error) {
 // Write adds a row.
 func (w *Writer) Write(cells []string) error {
 	if w.rows == excelize.TotalRows {
-		return fmt.Errorf("a sheet of a workbook has %d rows at most; write .csv", excelize.TotalRows)
+		return fmt.Errorf("an Excel sheet is limited to %d rows; export to .csv instead", excelize.TotalRows)
 	}
 	w.rows++
 	w.cells = w.cells[:0]

@@ -46,7 +46,7 @@ const (
 )
 
 var (
-	errFull   = errors.New("too many names are being looked up")
+	errFull   = errors.New("too many DNS lookups in progress")
 	errClosed = errors.New("resolver is closed")
 	errAbsent = errors.New("not in the cache")
 )

@@ -110,7 +110,7 @@ func (c *client) over(ctx context.Context, network, server string, q *dns.Msg) (
 	for {
 		m, err := co.ReadMsg()
 		if err != nil && ctx.Err() != nil {
-			return nil, fmt.Errorf("name server %s did not answer in %v", server, tryTime)
+			return nil, fmt.Errorf("name server %s did not respond within %v", server, tryTime)
 		}
 		// An answer to another question is a late or a forged one. What cannot be
 		// unpacked behind a matching header is a broken server's word.

@@ -40,7 +40,7 @@ func (s *search) servers() ([]Server, error) {
 	q := s.q
 	if q.IP.IsValid() {
 		if !q.useful(q.IP) {
-			return nil, errors.New("address of a family that the listener does not speak")
+			return nil, errors.New("the listener does not support this IP version")
 		}
 		return s.plain("", []netip.Addr{q.IP}), nil
 	}

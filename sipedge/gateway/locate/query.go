@@ -38,7 +38,7 @@ type Query struct {
 func Parse(uri string) (Query, error) {
 	u, err := message.ParseURI([]byte(uri))
 	if err != nil {
-		return Query{}, fmt.Errorf("%q is no SIP URI: %w", uri, err)
+		return Query{}, fmt.Errorf("%q is not a SIP URI: %w", uri, err)
 	}
 	return FromURI(&u)
 }
@@ -51,7 +51,7 @@ func FromURI(u *message.URI) (Query, error) {
 	case "sips":
 		q.Secure, q.Proto = true, transport.TLS
 	default:
-		return q, fmt.Errorf("scheme %q cannot be reached: use sip or sips", scheme)
+		return q, fmt.Errorf("unsupported scheme %q; use sip or sips", scheme)
 	}
 	host := string(u.Host)
 	if maddr, ok := u.Param("maddr"); ok {
@@ -77,9 +77,9 @@ func (q *Query) name(param string) error {
 		// is what everyone writes.
 		q.Proto = transport.TLS
 	case param == "udp":
-		return errors.New("transport=udp contradicts sips: use sip, or transport=tls")
+		return errors.New("transport=udp cannot be used with sips; use sip or transport=tls")
 	default:
-		return fmt.Errorf("transport=%q is not spoken here: use udp, tcp or tls", param)
+		return fmt.Errorf("unsupported transport %q; use udp, tcp or tls", param)
 	}
 	return nil
 }
@@ -94,7 +94,7 @@ func (q *Query) setHost(host string) error {
 	}
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	if !validName(host) {
-		return fmt.Errorf("%q is neither an address nor a domain name", host)
+		return fmt.Errorf("%q is not an IP address or a domain name", host)
 	}
 	q.Host = host
 	return nil

@@ -84,7 +84,7 @@ func (r *Resolver) Lookup(ctx context.Context, q Query) (Answer, error) {
 	case <-f.done:
 		return f.answer, f.err
 	case <-ctx.Done():
-		return Answer{}, fmt.Errorf("locate %s: no answer yet: %w", q.ServerName(), ctx.Err())
+		return Answer{}, fmt.Errorf("locate %s: no DNS response yet: %w", q.ServerName(), ctx.Err())
 	}
 }
 

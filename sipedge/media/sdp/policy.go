@@ -19,12 +19,12 @@ type Policy struct {
 
 // Why an address is refused.
 var (
-	ErrName      = errors.New("SDP connection is a name; names in SDP are not looked up, send an address")
-	ErrMulticast = errors.New("SDP asks for media to a multicast or broadcast address")
-	ErrLoopback  = errors.New("SDP asks for media to a loopback address")
-	ErrPrivate   = errors.New("SDP asks for media to a private address from where it cannot be reached; if the trunk is behind NAT, say nat: true")
-	ErrOwn       = errors.New("SDP asks for media to an address of this edge")
-	ErrPort      = errors.New("SDP asks for media to a port below 1024")
+	ErrName      = errors.New("SDP connection line has a host name; only IP addresses are supported")
+	ErrMulticast = errors.New("SDP requests media to a multicast or broadcast address")
+	ErrLoopback  = errors.New("SDP requests media to a loopback address")
+	ErrPrivate   = errors.New("SDP requests media to an unreachable private address; if the trunk is behind NAT, set nat: true")
+	ErrOwn       = errors.New("SDP requests media to an address of this edge")
+	ErrPort      = errors.New("SDP requests media to a port below 1024")
 )
 
 // lowestPort is where ports begin that media may be sent to; what listens below

@@ -25,7 +25,7 @@ const (
 
 // Why a description is refused. The texts go to the peer and the log.
 var (
-	ErrTooLarge     = errors.New("SDP over 16 kB, 256 lines or 64 media")
+	ErrTooLarge     = errors.New("SDP exceeds 16 kB, 256 lines or 64 media sections")
 	ErrNotSDP       = errors.New("body of type application/sdp does not begin with v=")
 	ErrBadMedia     = errors.New("SDP has an m-line without media, port and protocol")
 	ErrNoConnection = errors.New("SDP has media without a connection address")

@@ -35,7 +35,7 @@ func (e Event) Append(dst []byte) []byte {
 }
 
 // ErrEvent is a payload too short for a telephone event.
-var ErrEvent = errors.New("sound: telephone event of fewer than 4 octets")
+var ErrEvent = errors.New("sound: telephone event is shorter than 4 bytes")
 
 // ParseEvent reads the first event of a payload; the reserved bit is ignored,
 // as RFC 4733 section 2.3.4 asks.

@@ -49,7 +49,7 @@ func NewRing(keys ...[32]byte) (*Ring, error) {
 		}
 		for j := range i {
 			if keys[j] == k {
-				return nil, fmt.Errorf("token: key %d is key %d again", i+1, j+1)
+				return nil, fmt.Errorf("token: key %d is a duplicate of key %d", i+1, j+1)
 			}
 		}
 		if err := r.keys[i].derive(k); err != nil {

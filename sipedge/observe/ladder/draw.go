@@ -88,7 +88,7 @@ func (l *Ladder) Draw(w io.Writer, bodies bool) error {
 	}
 	b.WriteByte('\n')
 	if l.Lost > 0 {
-		fmt.Fprintf(&b, "%*s  ... %d messages before this had no room and are gone\n", timeWidth, "", l.Lost)
+		fmt.Fprintf(&b, "%*s  ... %d earlier messages were dropped from the buffer\n", timeWidth, "", l.Lost)
 	}
 	for i := range l.Steps {
 		s := &l.Steps[i]
@@ -201,7 +201,7 @@ func body(b *bytes.Buffer, s *Step) {
 		fmt.Fprintf(b, "%*s  : %s\n", timeWidth, "", clean(strings.TrimRight(line, "\r")))
 	}
 	if s.Cut {
-		fmt.Fprintf(b, "%*s  : ... the rest was too long to keep\n", timeWidth, "")
+		fmt.Fprintf(b, "%*s  : ... message truncated\n", timeWidth, "")
 	}
 }
 

@@ -200,8 +200,8 @@ func (e *Exporter) note(calls, spans int, err error) {
 	e.mu.Unlock()
 	switch {
 	case err != nil && was == "":
-		e.o.Log.Warn("spans are not taken by the backend; calls go on, spans are counted as lost", "endpoint", e.o.Endpoint, observe.KeyError, err)
+		e.o.Log.Warn("span export failed; dropping spans", "endpoint", e.o.Endpoint, observe.KeyError, err)
 	case err == nil && was != "":
-		e.o.Log.Info("spans are taken by the backend again", "endpoint", e.o.Endpoint)
+		e.o.Log.Info("span export resumed", "endpoint", e.o.Endpoint)
 	}
 }

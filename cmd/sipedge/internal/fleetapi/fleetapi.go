@@ -90,7 +90,7 @@ func (l *Line) Run(ctx context.Context) error {
 		if err != nil && !errors.Is(err, redis.Nil) {
 			if ctx.Err() == nil && !failing {
 				failing = true
-				l.o.Log.Warn("other edges cannot look at this one until the store answers", "error", err)
+				l.o.Log.Warn("cannot receive requests from other edges until Redis responds", "error", err)
 			}
 			select {
 			case <-ctx.Done():
@@ -128,7 +128,7 @@ func (l *Line) take(ctx context.Context, text any, answering *sync.WaitGroup) {
 		defer done()
 		a, err := l.reply(ctx, &q)
 		if err != nil {
-			l.o.Log.Warn("a question of another edge could not be answered", "path", q.Path, "error", err)
+			l.o.Log.Warn("cannot respond to a request from another edge", "path", q.Path, "error", err)
 			return
 		}
 		if text, err := json.Marshal(a); err == nil {
@@ -147,7 +147,7 @@ func (l *Line) reply(ctx context.Context, q *question) (a answer, err error) {
 		return a, err
 	}
 	if !askable(r.URL.Path) {
-		return a, fmt.Errorf("%.80q is nothing that another edge may ask", q.Path)
+		return a, fmt.Errorf("%.80q cannot be requested from another edge", q.Path)
 	}
 	w, err := l.o.As(admin.Person{Name: q.Name, Role: role}).RoundTrip(r)
 	if err != nil {
@@ -157,7 +157,7 @@ func (l *Line) reply(ctx context.Context, q *question) (a answer, err error) {
 	a.Code, a.Kind = w.StatusCode, w.Header.Get("Content-Type")
 	a.Body, err = io.ReadAll(io.LimitReader(w.Body, maxAnswer+1))
 	if err == nil && len(a.Body) > maxAnswer {
-		err = fmt.Errorf("the answer is larger than %d bytes", maxAnswer)
+		err = fmt.Errorf("the response is larger than %d bytes", maxAnswer)
 	}
 	return a, err
 }
@@ -189,7 +189,7 @@ type asking struct {
 // RoundTrip implements http.RoundTripper.
 func (a asking) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Method != http.MethodGet {
-		return nil, errors.New("another edge can only be looked at")
+		return nil, errors.New("only GET requests can be forwarded to another edge")
 	}
 	q := question{ID: rand.Text(), Edge: a.edge, Path: r.URL.RequestURI(), Name: a.by.Name, Role: a.by.Role.String(), At: time.Now()}
 	text, err := json.Marshal(q)
@@ -200,14 +200,14 @@ func (a asking) RoundTrip(r *http.Request) (*http.Response, error) {
 	defer done()
 	l := a.line
 	if err := l.rdb.XAdd(ctx, &redis.XAddArgs{Stream: l.asked(), MaxLen: maxQuestions, Approx: true, Values: []any{"question", text}}).Err(); err != nil {
-		return nil, fmt.Errorf("%s cannot be asked: %w", a.edge, err)
+		return nil, fmt.Errorf("cannot send the request to %s: %w", a.edge, err)
 	}
 	for {
 		got, err := l.rdb.GetDel(ctx, l.answered(q.ID)).Bytes()
 		if err == nil {
 			var back answer
 			if err := json.Unmarshal(got, &back); err != nil {
-				return nil, fmt.Errorf("%s answered something else: %w", a.edge, err)
+				return nil, fmt.Errorf("%s sent an invalid response: %w", a.edge, err)
 			}
 			return &http.Response{
 				Status: http.StatusText(back.Code), StatusCode: back.Code, Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
@@ -215,12 +215,12 @@ func (a asking) RoundTrip(r *http.Request) (*http.Response, error) {
 			}, nil
 		}
 		if !errors.Is(err, redis.Nil) && ctx.Err() == nil {
-			return nil, fmt.Errorf("%s cannot be asked: %w", a.edge, err)
+			return nil, fmt.Errorf("cannot read the response from %s: %w", a.edge, err)
 		}
 		select {
 		case <-time.After(30 * time.Millisecond):
 		case <-ctx.Done():
-			return nil, fmt.Errorf("%s gave no answer within %s; see whether it runs", a.edge, askWithin)
+			return nil, fmt.Errorf("%s did not respond within %s; check that it is running", a.edge, askWithin)
 		}
 	}
 }

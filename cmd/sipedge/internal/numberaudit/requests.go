@@ -33,7 +33,7 @@ type storedRequest struct {
 // checkApproval returns why by may not approve r, or "".
 func (r *storedRequest) checkApproval(by order.Person, policy order.Policy) string {
 	if policy.SecondPerson && by.Is(r.By) {
-		return fmt.Sprintf("%s requested this change; a second person approves it", r.By)
+		return fmt.Sprintf("%s requested this change, so a second person must approve it", r.By)
 	}
 	return policy.Revoked(order.Person{Name: r.By, Role: order.Operator}, r.Credential)
 }
@@ -126,7 +126,7 @@ func (s *Requests) get(ctx context.Context, number string) (storedRequest, error
 	all, err := s.open(ctx)
 	r, ok := all[number]
 	if err == nil && !ok {
-		err = admin.NewProblem(http.StatusNotFound, "request_unknown", "no change of %s is waiting for approval; see cutoverctl numbers requests", number)
+		err = admin.NewProblem(http.StatusNotFound, "request_unknown", "no change to %s is waiting for approval; see cutoverctl numbers requests", number)
 	}
 	return r, err
 }
@@ -142,5 +142,5 @@ func unavailable(err error) error {
 	if problem := new(admin.Problem); err == nil || errors.As(err, &problem) {
 		return err
 	}
-	return admin.NewProblem(http.StatusServiceUnavailable, "store_away", "requests are stored in Redis: %s", err)
+	return admin.NewProblem(http.StatusServiceUnavailable, "store_away", "cannot access change requests in Redis: %s", err)
 }

@@ -102,9 +102,9 @@ func (r *results) read(now time.Time, gatewayUp map[routing.RoutingAuthority]boo
 		up, known := gatewayUp[authority]
 		switch {
 		case known && !up:
-			c.Dark = "none of its gateways answers"
+			c.Dark = "none of its gateways is responding"
 		case c.Failed > 0 && (c.Answered+c.Busy == 0 || side.consecutiveFailures >= downAfter):
-			c.Dark = "its calls fail"
+			c.Dark = "its calls are failing"
 		}
 		all = append(all, c)
 	}

@@ -21,14 +21,14 @@ func TestSideDown(t *testing.T) {
 		"no calls":              {"", 0, true, runner.SideCalls{}},
 		"calls are answered":    {"aabfa", 0, true, runner.SideCalls{Answered: 3, Busy: 1, Failed: 1}},
 		"busy is no failure":    {"bbbbbb", 0, true, runner.SideCalls{Busy: 6}},
-		"its first call failed": {"f", 0, true, runner.SideCalls{Failed: 1, Dark: "its calls fail"}},
+		"its first call failed": {"f", 0, true, runner.SideCalls{Failed: 1, Dark: "its calls are failing"}},
 		"some failed":           {"aaffff", 0, true, runner.SideCalls{Answered: 2, Failed: 4}},
-		"it has died":           {"aafffff", 0, true, runner.SideCalls{Answered: 2, Failed: 5, Dark: "its calls fail"}},
+		"it has died":           {"aafffff", 0, true, runner.SideCalls{Answered: 2, Failed: 5, Dark: "its calls are failing"}},
 		"it has come back":      {"fffffffa", 0, true, runner.SideCalls{Answered: 1, Failed: 7}},
 		"given up at once":      {"agggggggg", 0, true, runner.SideCalls{Answered: 1}},
 		"a minute later":        {"aaf", 58 * time.Second, true, runner.SideCalls{Answered: 1, Failed: 1}},
 		"two minutes later":     {"aaf", 2 * time.Minute, true, runner.SideCalls{}},
-		"no gateway":            {"a", 0, false, runner.SideCalls{Answered: 1, Dark: "none of its gateways answers"}},
+		"no gateway":            {"a", 0, false, runner.SideCalls{Answered: 1, Dark: "none of its gateways is responding"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var r results

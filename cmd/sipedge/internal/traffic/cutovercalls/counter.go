@@ -104,7 +104,7 @@ func New(rdb redis.Cmdable, o Options) *Counter {
 	}
 	return &Counter{
 		rdb: rdb, o: o, run: rand.Text(), seen: map[string]uint64{},
-		added: newTally(), all: newTally(), pending: newTally(), after: "0", last: map[e164.Number]time.Time{}, attempts: map[attempt]time.Time{}, syncError: "the store has not been read yet",
+		added: newTally(), all: newTally(), pending: newTally(), after: "0", last: map[e164.Number]time.Time{}, attempts: map[attempt]time.Time{}, syncError: "Redis has not been read yet",
 	}
 }
 
@@ -291,7 +291,7 @@ func (c *Counter) recordSyncError(err error) {
 	c.syncError = why
 	c.mu.Unlock()
 	if why != "" && was == "" {
-		c.o.Log.Warn("calls of other edges are not known here until the store answers", "error", err)
+		c.o.Log.Warn("call counts from other edges are unavailable until Redis responds", "error", err)
 	}
 }
 
@@ -306,7 +306,7 @@ func (c *Counter) publish(ctx context.Context) error {
 	}
 	text, err := json.Marshal(c.unsent)
 	if err != nil {
-		return fmt.Errorf("counted calls: %w", err)
+		return fmt.Errorf("publishing call counts: %w", err)
 	}
 	ctx, done := context.WithTimeout(ctx, redisTimeout)
 	defer done()

@@ -111,7 +111,7 @@ func (a *Arrivals) Run(ctx context.Context) error {
 			return nil
 		case x := <-a.waiting:
 			if err := a.report(ctx, x); err != nil && ctx.Err() == nil {
-				a.log.Warn("calls come natively for a number that no cutover moves, and nobody could be paged", "number", x.Number, "networks", x.Networks, "error", err)
+				a.log.Warn("cannot send alert for a possible unplanned port", "number", x.Number, "networks", x.Networks, "error", err)
 				a.mu.Lock()
 				delete(a.seen, x.Number) // later calls report it again
 				a.mu.Unlock()

@@ -205,9 +205,9 @@ func pathOf(c *sipedge.CallOrigin, n *routing.Number) string {
 func Detour(c *sipedge.CallOrigin, n *routing.Number) string {
 	switch pathOf(c, n) {
 	case viaOldProvider:
-		return "by way of the old provider, " + string(n.LosingProvider)
+		return "through the losing carrier, " + string(n.LosingProvider)
 	case forwarded:
-		return "forwarded by another number"
+		return "forwarded from another number"
 	}
 	return ""
 }
@@ -277,7 +277,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 		err := w.write(ctx)
 		if failed := err != nil && ctx.Err() == nil; failed != was {
 			if was = failed; failed {
-				w.o.Log.Warn("networks of calls are not written until the store answers", "error", err)
+				w.o.Log.Warn("cannot record ingress networks until Redis responds", "error", err)
 			}
 		}
 		select {
@@ -295,7 +295,7 @@ func (w *Watcher) reportSignals(ctx context.Context) {
 			return
 		case x := <-w.signals:
 			if err := w.o.Signal(ctx, x.cutover, x.signal); err != nil && ctx.Err() == nil {
-				w.o.Log.Warn("a call that may prove a port was not counted", "cutover", x.cutover, "error", err)
+				w.o.Log.Warn("cannot record a call as port evidence", "cutover", x.cutover, "error", err)
 			}
 		}
 	}
