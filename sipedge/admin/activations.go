@@ -13,27 +13,27 @@ type ActivationDesk interface {
 
 // Activating asks for an activation.
 type Activating struct {
-	At string `json:"at,omitempty" maxLength:"100" doc:"When the carrier is asked: an instant, or a wall time and its zone. Left out, now." example:"2026-03-03 10:00 America/Chicago"`
+	At string `json:"at,omitempty" maxLength:"100" doc:"When to request the activation: an RFC 3339 timestamp, or a local time and time zone. Default: now." example:"2026-03-03 10:00 America/Chicago"`
 }
 
 // Activation is the wish that a carrier activates the numbers of a cutover.
 type Activation struct {
 	Cutover string     `json:"cutover"`
 	Carrier string     `json:"carrier"`
-	Order   string     `json:"order" doc:"The carrier's number of the port order."`
-	At      time.Time  `json:"at" doc:"When the carrier is asked."`
-	Asked   *time.Time `json:"asked,omitempty" doc:"When it agreed."`
-	Proven  *time.Time `json:"proven,omitempty" doc:"When it showed the first number as active; the cutover flips then."`
-	Trouble string     `json:"trouble,omitempty" doc:"Why nothing has been activated. The numbers stay where they are."`
-	Says    string     `json:"says" doc:"For people."`
+	Order   string     `json:"order" doc:"The carrier's ID for the port order."`
+	At      time.Time  `json:"at" doc:"When the activation request is sent to the carrier."`
+	Asked   *time.Time `json:"asked,omitempty" doc:"When the carrier accepted the request."`
+	Proven  *time.Time `json:"proven,omitempty" doc:"When the carrier first reported a number as active. The cutover flips at that time."`
+	Trouble string     `json:"trouble,omitempty" doc:"Why the activation has not happened. Routing is unchanged."`
+	Says    string     `json:"says" doc:"A human-readable summary."`
 }
 
 // ActivationsBy has carriers activate numbers.
 func ActivationsBy(d ActivationDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "activate-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/activate", Tag: "cutovers", Errors: []int{404, 409, 422, 503},
-			Summary: "Have the carrier activate the numbers of an armed cutover, which then flips by itself",
-			Text:    "For a cutover with mode on_evidence whose order came from the carrier. It flips when the carrier shows a number as active. When the carrier declines or says nothing, the numbers stay and people are paged."},
+			Summary: "Ask the carrier to activate the numbers of an armed cutover",
+			Text:    "Requires a cutover in on_evidence mode whose order was imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged."},
 			func(ctx context.Context, in *changing[Activating]) (Activation, error) {
 				return d.Activate(ctx, Asker(ctx), in.Cutover, in.Body)
 			})

@@ -157,16 +157,16 @@ func exposed(at net.Addr, o *Options) error {
 	}
 	switch {
 	case o.TLS == nil:
-		return fmt.Errorf("admin: %s can be reached from other machines, and without admin.tls tokens would travel in the clear; give it a certificate, listen on 127.0.0.1, or write admin.insecure: true", at)
+		return fmt.Errorf("admin: %s is reachable from other hosts without TLS, which would expose tokens; configure admin.tls, listen on 127.0.0.1, or set admin.insecure: true", at)
 	case len(o.Tokens) == 0:
-		return fmt.Errorf("admin: %s can be reached from other machines, and there are no admin.tokens; make one with `sipedge token`, listen on 127.0.0.1, or write admin.insecure: true", at)
+		return fmt.Errorf("admin: %s is reachable from other hosts, but admin.tokens is empty; create a token with `sipedge token`, listen on 127.0.0.1, or set admin.insecure: true", at)
 	}
 	return nil
 }
 
 func unbound(address string, err error) error {
 	if errors.Is(err, syscall.EADDRINUSE) {
-		return fmt.Errorf("admin: %s is already in use; stop the process that listens there or change admin.listen", address)
+		return fmt.Errorf("admin: %s is already in use; stop the process that is using it or change admin.listen", address)
 	}
 	return fmt.Errorf("admin: listen on %s: %w", address, err)
 }

@@ -119,13 +119,13 @@ func newAPI(s *Server, version string) *API {
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
 			Info: &huma.Info{Title: "sipedge admin API", Version: version,
-				Description: "What one edge shows, and what may be changed on it. Every error is application/problem+json (RFC 9457); " +
-					"because is one stable word, detail says what to do."},
+				Description: "Monitor and manage an edge, its numbers, port orders and cutovers. Errors are returned as application/problem+json (RFC 9457): " +
+					"the because field is a stable error code, and the detail field explains how to fix the error."},
 			Components: &huma.Components{
 				Schemas: huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer),
 				SecuritySchemes: map[string]*huma.SecurityScheme{"token": {Type: "http", Scheme: "bearer",
-					Description: "A token of admin.tokens, made by `sipedge token`. Roles: viewer looks, operator changes, approver approves too. " +
-						"While no token is configured, this machine may look without one."}},
+					Description: "A token created with `sipedge token` and listed in admin.tokens. A viewer can read, an operator can also make changes, and an approver can also approve them. " +
+						"If no tokens are configured, read-only requests from localhost are allowed without one."}},
 			},
 		},
 		OpenAPIPath:   "/openapi",

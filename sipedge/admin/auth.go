@@ -38,7 +38,7 @@ func ParseRole(s string) (Role, error) {
 			return Viewer + Role(i), nil
 		}
 	}
-	return 0, fmt.Errorf("role %q is none of viewer, operator, approver", s)
+	return 0, fmt.Errorf("unknown role %q; use viewer, operator or approver", s)
 }
 
 type actorKey struct{}
@@ -59,7 +59,7 @@ func (s *Server) admit(r *http.Request, need Role) (by Person, err error) {
 		who = ofHost + hostname(r.RemoteAddr)
 	}
 	if wait, ok := s.rates.spend(who); !ok {
-		return by, NewProblem(http.StatusTooManyRequests, "too_many_requests", "%s asks too often; wait as long as Retry-After says", orDefault(by.Name, "this host")).RetryAfter(wait)
+		return by, NewProblem(http.StatusTooManyRequests, "too_many_requests", "too many requests from %s; retry after the delay in the Retry-After header", orDefault(by.Name, "this host")).RetryAfter(wait)
 	}
 	return by, err
 }
@@ -77,11 +77,11 @@ func (s *Server) authorise(r *http.Request, need Role) (by Person, err error) {
 	}
 	scheme, token, ok := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !ok || !strings.EqualFold(scheme, "Bearer") {
-		return by, NewProblem(http.StatusUnauthorized, "no_token", "send a token: Authorization: Bearer ...")
+		return by, NewProblem(http.StatusUnauthorized, "no_token", "authentication required; send the header Authorization: Bearer TOKEN")
 	}
 	k := ring.find(strings.TrimSpace(token))
 	if k == nil {
-		return by, NewProblem(http.StatusUnauthorized, "wrong_token", "this token is not known here; `sipedge token` makes one, whose hash belongs under admin.tokens")
+		return by, NewProblem(http.StatusUnauthorized, "wrong_token", "invalid token; create one with `sipedge token` and add its hash to admin.tokens")
 	}
 	by = Person{k.name, k.role}
 	return by, by.may(need)
@@ -90,7 +90,7 @@ func (s *Server) authorise(r *http.Request, need Role) (by Person, err error) {
 // may refuses what needs a higher role than the person has.
 func (p Person) may(need Role) error {
 	if p.Role < need {
-		return NewProblem(http.StatusForbidden, "wrong_role", "%s is %s; this needs %s: ask someone who is, or change the role under admin.tokens", orDefault(p.Name, "who is not logged in"), p.Role, need)
+		return NewProblem(http.StatusForbidden, "wrong_role", "%s has the %s role, but this action requires the %s role; use a token with that role, or change the role in admin.tokens", orDefault(p.Name, "an anonymous user"), p.Role, need)
 	}
 	return nil
 }
@@ -105,11 +105,11 @@ func withoutTokens(r *http.Request) error {
 	}
 	switch {
 	case !reads(r.Method):
-		return refuse("changes need a token, and none is configured: make one with `sipedge token`")
+		return refuse("changes require a token, but none is configured; create one with `sipedge token`")
 	case !loopback(r.RemoteAddr), r.Header.Get("X-Forwarded-For") != "", r.Header.Get("Forwarded") != "":
-		return refuse("without a token only this machine may look: make one with `sipedge token`")
+		return refuse("requests from other hosts require a token, but none is configured; create one with `sipedge token`")
 	case !localName(r.Host):
-		return refuse("without a token the host asked for must be localhost or a loopback address")
+		return refuse("requests without a token must be addressed to localhost or a loopback address")
 	}
 	return nil
 }

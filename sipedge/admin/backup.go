@@ -26,23 +26,23 @@ type Backups interface {
 
 // RestoreOf is the head of a backup.
 type RestoreOf struct {
-	At         time.Time       `json:"at" doc:"When the backup was made."`
-	Generation uint64          `json:"generation" doc:"Of the store that was backed up."`
-	Committed  json.RawMessage `json:"committed" doc:"The revision that was in force."`
-	Journal    string          `json:"journal,omitempty" maxLength:"128" doc:"Its last journal entry and that entry's hash."`
+	At         time.Time       `json:"at" doc:"When the backup was created."`
+	Generation uint64          `json:"generation" doc:"The generation of the Redis data that was backed up."`
+	Committed  json.RawMessage `json:"committed" doc:"The revision that was in effect."`
+	Journal    string          `json:"journal,omitempty" maxLength:"128" doc:"The last journal entry in the backup, and its hash."`
 }
 
 // RestorePlan is what a restore would do to the chain of the store as it is now.
 type RestorePlan struct {
-	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"restored: the store has none. replaced: the store has one without cutovers, begun since. kept: edges still have the chain of the backup, or what followed it. resumed: it was restored from this backup before, and the rest follows."`
-	Says  string `json:"says" doc:"The same for people."`
+	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an earlier restore of this backup is continued."`
+	Says  string `json:"says" doc:"A human-readable summary."`
 }
 
 // RestoredNumbers is what became of some number records.
 type RestoredNumbers struct {
 	Written int             `json:"written"`
-	Kept    int             `json:"kept" doc:"The store or this edge has a newer record."`
-	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"Those of them that another side holds than in the backup."`
+	Kept    int             `json:"kept" doc:"Records skipped because Redis or this edge has a newer version."`
+	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"Skipped records whose routing_authority differs from the backup."`
 }
 
 // DifferentSide is a number that another side holds than in the backup.
@@ -54,15 +54,15 @@ type DifferentSide struct {
 
 // RestoringNumbers are number records as lines of JSON.
 type RestoringNumbers struct {
-	Rows string `json:"rows" doc:"As numbers export --revisions writes them to a .jsonl file."`
+	Rows string `json:"rows" doc:"Number records in the JSON Lines format of sipedge numbers export --revisions."`
 }
 
 // RestoringDocuments are what the chain needs beside it.
 type RestoringDocuments struct {
-	Revision  string              `json:"revision" doc:"The one that was in force when the backup was made."`
-	Lists     [][]byte            `json:"lists,omitempty" doc:"Numbers of live cutovers, a line each."`
+	Revision  string              `json:"revision" doc:"The revision that was in effect when the backup was created."`
+	Lists     [][]byte            `json:"lists,omitempty" doc:"The number lists of active cutovers, with one number per line."`
 	Documents []RestoringDocument `json:"documents,omitempty"`
-	Last      bool                `json:"last,omitempty" doc:"Nothing follows."`
+	Last      bool                `json:"last,omitempty" doc:"True for the final request of a restore."`
 }
 
 // RestoringDocument is one document.
@@ -75,7 +75,7 @@ type RestoringDocument struct {
 // RestoredDocuments counts them.
 type RestoredDocuments struct {
 	Written int `json:"written"`
-	Kept    int `json:"kept" doc:"The store has one of that name."`
+	Kept    int `json:"kept" doc:"Documents skipped because Redis already has one with the same ID."`
 }
 
 // Bounds of a part of a backup.
@@ -91,22 +91,22 @@ func BackupBy(b Backups) Resource {
 		op := func(id, path, summary string) Op {
 			return Op{ID: id, Method: http.MethodPost, Path: "/v1/restore/" + path, Tag: "backup", Summary: summary, Errors: []int{409, 422, 503}, MaxBody: maxRestore, Within: restoreWithin}
 		}
-		plan := op("plan-restore", "plan", "What a restore would do to the store as it is now")
+		plan := op("plan-restore", "plan", "Preview a restore without changing Redis")
 		plan.Reads, plan.Role = true, Operator
 		handle(a, plan, func(ctx context.Context, in *struct{ Body RestoreOf }) (RestorePlan, error) {
 			return b.PlanRestore(ctx, in.Body)
 		})
-		handle(a, op("restore-numbers", "numbers", "Write number records of a backup; newer ones stay"),
+		handle(a, op("restore-numbers", "numbers", "Restore number records from a backup, keeping newer ones"),
 			func(ctx context.Context, in *struct{ Body RestoringNumbers }) (RestoredNumbers, error) {
 				out, err := b.RestoreNumbers(ctx, in.Body.Rows)
 				out.Differ = some(out.Differ)
 				return out, err
 			})
-		handle(a, op("restore-chain", "chain", "Restore the chain of revisions, if no edge has it any more"),
+		handle(a, op("restore-chain", "chain", "Restore the revision chain if no edge still has it"),
 			func(ctx context.Context, in *struct{ Body RestoreOf }) (RestorePlan, error) {
 				return b.RestoreChain(ctx, Asker(ctx), in.Body)
 			})
-		handle(a, op("restore-documents", "documents", "Restore lists of numbers, orders, plans and approvals"),
+		handle(a, op("restore-documents", "documents", "Restore number lists, orders, plans and approvals"),
 			func(ctx context.Context, in *struct{ Body RestoringDocuments }) (RestoredDocuments, error) {
 				return b.RestoreDocuments(ctx, in.Body)
 			})
@@ -115,12 +115,12 @@ func BackupBy(b Backups) Resource {
 
 func (a *API) backup(b Backups) {
 	op := a.operation(Op{ID: "get-backup", Method: http.MethodGet, Path: "/v1/backup", Tag: "backup", Errors: []int{503},
-		Summary: "All that the fleet shares, as one file",
-		Text:    "Number records, orders, plans, approvals, the chain of revisions and the journal. cutoverctl restore takes it in again."})
+		Summary: "Download a backup of the fleet's shared data",
+		Text:    "The file contains number records, orders, plans, approvals, the revision chain and the journal. Restore it with cutoverctl restore."})
 	r := op.Metadata[ruleKey].(rule)
 	r.stream = true
 	op.Metadata[ruleKey] = r
-	op.Responses = map[string]*huma.Response{"200": {Description: "The file", Content: map[string]*huma.MediaType{
+	op.Responses = map[string]*huma.Response{"200": {Description: "The backup file", Content: map[string]*huma.MediaType{
 		"application/gzip": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}}}
 	huma.Register(a.huma, op, func(ctx context.Context, _ *struct{}) (*huma.StreamResponse, error) {
 		write, err := b.Backup(ctx)
@@ -131,7 +131,7 @@ func (a *API) backup(b Backups) {
 			_, w := humago.Unwrap(ctx)
 			w.Header().Set("Content-Type", "application/gzip")
 			if err := write(ctx.Context(), &patient{w, http.NewResponseController(w)}); err != nil {
-				a.server.log.Warn("a backup ended before its end", observe.KeyError, err)
+				a.server.log.Warn("backup download interrupted", observe.KeyError, err)
 				panic(http.ErrAbortHandler) // whoever reads must not take it for whole
 			}
 		}}, nil

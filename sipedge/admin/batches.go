@@ -18,7 +18,7 @@ const MaxBatch = 500
 
 // BatchAction is the part that a preview and its batch have in common.
 type BatchAction struct {
-	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"request lints and rehearses, and lets the approval arm the cutover; without the two-person rule it arms it."`
+	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately."`
 	At     string `json:"at,omitempty" maxLength:"100" doc:"The new time for move and reschedule. For reschedule the default is the FOC date." example:"22:00 America/Chicago"`
 }
 
@@ -26,7 +26,7 @@ type BatchAction struct {
 type BatchQuery struct {
 	BatchAction
 	Cutovers []string `json:"cutovers,omitempty" maxItems:"500"`
-	Select   Selector `json:"select,omitzero" doc:"Instead of cutovers. It picks only cutovers that the action applies to."`
+	Select   Selector `json:"select,omitzero" doc:"An alternative to listing cutovers. Selects only cutovers that the action applies to."`
 }
 
 // BatchPreview lists what an action would do.
@@ -38,7 +38,7 @@ type BatchPreview struct {
 type PreviewItem struct {
 	Proposal
 	Customer string    `json:"customer_assignment,omitempty"`
-	Details  []string  `json:"details,omitempty" doc:"What a one-line summary must not leave out, such as an automatic rollback or accepted warnings."`
+	Details  []string  `json:"details,omitempty" doc:"Important details to show with a summary, such as an automatic rollback or accepted warnings."`
 	Warnings []Finding `json:"warnings,omitempty" doc:"Lint warnings that a request must accept."`
 	Arms     bool      `json:"arms,omitempty" doc:"The request or approval also arms the cutover."`
 }
@@ -47,44 +47,44 @@ type PreviewItem struct {
 type Batch struct {
 	BatchAction
 	Items          []BatchItem `json:"items" minItems:"1" maxItems:"500" nullable:"false"`
-	Reason         string      `json:"reason,omitempty" maxLength:"256" doc:"For the journal."`
-	AcceptWarnings string      `json:"accept_warnings,omitempty" maxLength:"256" doc:"Why the warnings that the items name are accepted."`
+	Reason         string      `json:"reason,omitempty" maxLength:"256" doc:"The reason to record in the journal."`
+	AcceptWarnings string      `json:"accept_warnings,omitempty" maxLength:"256" doc:"The reason for accepting the warnings listed in the items."`
 }
 
 // BatchItem is one cutover of a Batch.
 type BatchItem struct {
 	Cutover  string   `json:"cutover" minLength:"1" maxLength:"128"`
-	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"From the preview. The item fails if the cutover has changed since."`
+	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest from the preview. The item fails if the cutover has changed since then."`
 	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"Names of the warnings that a request accepts."`
 }
 
 // BatchReport is the outcome of a Batch.
 type BatchReport struct {
 	Results  []BatchResult `json:"results" nullable:"false"`
-	Revision string        `json:"revision,omitempty" doc:"ID of the one revision that carried all routing changes."`
+	Revision string        `json:"revision,omitempty" doc:"The ID of the revision that contains all of the routing changes."`
 }
 
 // BatchResult is the outcome for one cutover.
 type BatchResult struct {
 	Cutover string `json:"cutover"`
-	Status  string `json:"status" enum:"ok,failed,unknown" doc:"unknown: Redis did not confirm the change; read the cutover to find out."`
+	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. unknown means that Redis did not confirm the change; get the cutover to check its state."`
 	Done    string `json:"done,omitempty" doc:"The last step that succeeded." example:"armed"`
-	Detail  string `json:"detail,omitempty" doc:"Why it failed, or a caveat."`
+	Detail  string `json:"detail,omitempty" doc:"The reason for the failure, or a warning."`
 }
 
 // Switch asks to move numbers to a side without a port.
 type Switch struct {
-	Numbers  []string `json:"numbers,omitempty" maxItems:"100000" doc:"Numbers and ranges."`
+	Numbers  []string `json:"numbers,omitempty" maxItems:"100000" doc:"Phone numbers and number ranges."`
 	Customer string   `json:"customer,omitempty" maxLength:"256" doc:"Adds all numbers of this customer."`
 	To       string   `json:"to" enum:"speakops,legacy"`
-	At       string   `json:"at,omitempty" maxLength:"100" doc:"Default: as soon as it is armed." example:"22:00 America/Chicago"`
+	At       string   `json:"at,omitempty" maxLength:"100" doc:"When to switch. Default: as soon as the cutover is armed." example:"22:00 America/Chicago"`
 	Reason   string   `json:"reason" minLength:"1" maxLength:"256"`
 }
 
 // PlannedSwitch is the cutover of a Switch. It changes nothing until it is armed.
 type PlannedSwitch struct {
 	Cutover Cutover `json:"cutover"`
-	Skipped int     `json:"skipped,omitempty" doc:"Numbers left out because they are on that side already."`
+	Skipped int     `json:"skipped,omitempty" doc:"How many numbers were skipped because they are already routed to that side."`
 }
 
 // Hold postpones the flip of an armed cutover.
@@ -101,7 +101,7 @@ const batchTimeout = 15 * time.Minute
 func BatchesBy(d BatchDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "preview-batch", Method: http.MethodPost, Path: "/v1/batches/preview", Tag: "cutovers", Reads: true, Errors: []int{404, 422, 503}, Within: 2 * time.Minute,
-			Summary: "Preview an action on many cutovers"},
+			Summary: "Preview an action on multiple cutovers"},
 			func(ctx context.Context, in *struct{ Body BatchQuery }) (BatchPreview, error) {
 				p, err := d.PreviewBatch(ctx, Asker(ctx), in.Body)
 				p.Items = some(p.Items)
@@ -112,12 +112,12 @@ func BatchesBy(d BatchDesk) Resource {
 				return p, err
 			})
 		handle(a, Op{ID: "run-batch", Method: http.MethodPost, Path: "/v1/batches", Tag: "cutovers", Errors: []int{422, 503}, Within: batchTimeout, MaxBody: 1 << 20,
-			Summary: "Run an action on many cutovers", Text: "Each cutover is checked and reported separately. All routing changes are made in one revision. Approving requires the approver role."},
+			Summary: "Run an action on multiple cutovers", Text: "Each cutover is checked and reported separately. All routing changes are applied atomically. Approving requires the approver role."},
 			func(ctx context.Context, in *struct{ Body Batch }) (BatchReport, error) {
 				return d.RunBatch(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "plan-switch", Method: http.MethodPost, Path: "/v1/switches", Tag: "cutovers", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Plan a routing change that is not a port", Text: "Continue with the batch action request. Nothing is stored if lint finds an error."},
+			Summary: "Plan a routing change that is not a port", Text: "To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error."},
 			func(ctx context.Context, in *struct{ Body Switch }) (PlannedSwitch, error) {
 				s, err := d.PlanSwitch(ctx, Asker(ctx), in.Body)
 				s.Cutover.inZone()

@@ -145,8 +145,8 @@ func TestWhatOthersCanReachIsGuarded(t *testing.T) {
 	}{
 		{"127.0.0.1:8080", false, nil, false, ""},
 		{"[::1]:8080", false, nil, false, ""},
-		{"0.0.0.0:8080", false, tokens, false, "without admin.tls"},
-		{"192.0.2.1:8080", true, nil, false, "no admin.tokens"},
+		{"0.0.0.0:8080", false, tokens, false, "without TLS"},
+		{"192.0.2.1:8080", true, nil, false, "admin.tokens is empty"},
 		{"192.0.2.1:8080", true, tokens, false, ""},
 		{"[::]:8080", false, nil, true, ""},
 	} {

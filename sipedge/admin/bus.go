@@ -13,8 +13,8 @@ import (
 // Event is one thing that happened.
 type Event struct {
 	ID   string          `json:"-"` // of the stream; see Bus
-	Kind string          `json:"kind" doc:"Two words: of what, and what happened." example:"cutover.armed"`
-	At   time.Time       `json:"at" doc:"When this edge took notice."`
+	Kind string          `json:"kind" doc:"The event type, in the form resource.action." example:"cutover.armed"`
+	At   time.Time       `json:"at" doc:"When this edge observed the event."`
 	Data json.RawMessage `json:"data"`
 }
 
@@ -69,8 +69,8 @@ func (b *Bus) id(n uint64) string { return b.epoch + "-" + strconv.FormatUint(n,
 
 // gap says that a listener has missed events, and why.
 type gap struct {
-	Because string `json:"because" enum:"restarted,too_slow" doc:"restarted: the edge has, and counts anew; too_slow: the events were forgotten before they were read."`
-	Missed  uint64 `json:"missed,omitempty" doc:"How many, where it is known."`
+	Because string `json:"because" enum:"restarted,too_slow" doc:"Why events were missed. restarted: the edge restarted and reset its event IDs. too_slow: the events expired before the client read them."`
+	Missed  uint64 `json:"missed,omitempty" doc:"The number of missed events, if known."`
 }
 
 // cursor is where a listener stands: the next event he wants.
@@ -91,7 +91,7 @@ func (b *Bus) at(last string) (cursor, *gap, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	switch {
 	case !ok || err != nil:
-		return cursor{}, nil, fmt.Errorf("%.40q is no id of an event; leave it out to begin now, or send 0 for all that is remembered", last)
+		return cursor{}, nil, fmt.Errorf("%.40q is not a valid event ID; omit the header to receive only new events, or send 0 to receive all buffered events", last)
 	case epoch != b.epoch || n >= b.next:
 		return cursor{b.next - uint64(len(b.ring))}, &gap{Because: "restarted"}, nil
 	}

@@ -26,26 +26,26 @@ type CallKeeper interface {
 // CallList is the calls that were asked for, the latest first.
 type CallList struct {
 	Calls []ladder.Call `json:"calls" nullable:"false"`
-	More  int           `json:"more,omitempty" doc:"So many more fit."`
-	Kept  ladder.Stats  `json:"kept" doc:"What the memory of calls holds, and what it had no room for."`
+	More  int           `json:"more,omitempty" doc:"The number of additional matching calls."`
+	Kept  ladder.Stats  `json:"kept" doc:"Statistics on the calls that are stored in memory and those that were dropped."`
 	Paging
 }
 
 // CallFilter chooses calls, in the query of a request.
 type CallFilter struct {
-	Number  string    `query:"number" maxLength:"32" doc:"Public number or caller: the whole with +, or the last digits."`
+	Number  string    `query:"number" maxLength:"32" doc:"The public number or caller ID: a full number starting with +, or its last digits."`
 	Trunk   string    `query:"trunk" maxLength:"128"`
-	Gateway string    `query:"gateway" maxLength:"128" doc:"That answered, or was tried last."`
+	Gateway string    `query:"gateway" maxLength:"128" doc:"The gateway that answered or was tried last."`
 	Route   string    `query:"route" maxLength:"128"`
-	Side    string    `query:"routing_authority" enum:"legacy,speakops,none" doc:"Where they went; none were refused by the edge."`
-	Code    string    `query:"code" pattern:"^([1-6][0-9][0-9]|[1-6]xx|)$" doc:"Final response: 486, or 4xx."`
-	Because string    `query:"because" maxLength:"64" doc:"Why it was decided as it was."`
-	Outcome string    `query:"outcome" maxLength:"64" doc:"What became of it."`
+	Side    string    `query:"routing_authority" enum:"legacy,speakops,none" doc:"The side that calls were routed to. Use none for calls that the edge rejected."`
+	Code    string    `query:"code" pattern:"^([1-6][0-9][0-9]|[1-6]xx|)$" doc:"A final response code, such as 486, or a class, such as 4xx."`
+	Because string    `query:"because" maxLength:"64" doc:"The reason code of the routing decision."`
+	Outcome string    `query:"outcome" maxLength:"64" doc:"The call outcome."`
 	State   string    `query:"state" enum:"open,answered,ended,failed,refused"`
-	Failed  bool      `query:"failed" doc:"Only failed and refused ones."`
-	Test    bool      `query:"test" doc:"Only calls of test trunks."`
-	Since   time.Time `query:"since" doc:"Begun at this instant or later."`
-	Until   time.Time `query:"until" doc:"Begun before."`
+	Failed  bool      `query:"failed" doc:"Return only failed and rejected calls."`
+	Test    bool      `query:"test" doc:"Return only calls from test trunks."`
+	Since   time.Time `query:"since" doc:"Return only calls that started at or after this time."`
+	Until   time.Time `query:"until" doc:"Return only calls that started before this time."`
 	Limit   int       `query:"limit" minimum:"1" maximum:"10000" default:"100"`
 }
 
@@ -57,17 +57,17 @@ func (f *CallFilter) filter() ladder.Filter {
 }
 
 type callIn struct {
-	Call string `path:"call" minLength:"6" maxLength:"24" pattern:"^[0-9a-f]+$" doc:"The call's name, or the beginning of it."`
+	Call string `path:"call" minLength:"6" maxLength:"24" pattern:"^[0-9a-f]+$" doc:"The call's ID on this edge, or a unique prefix of it."`
 }
 
 // CallsOf shows calls of late and their ladders. What crossed the wire is for
 // operators: it holds names and addresses of people.
 func CallsOf(k CallKeeper) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-calls", Method: http.MethodGet, Path: "/v1/calls", Tag: "calls", Errors: []int{422}, Summary: "Calls of late, the latest first"},
+		handle(a, Op{ID: "list-calls", Method: http.MethodGet, Path: "/v1/calls", Tag: "calls", Errors: []int{422}, Summary: "List recent calls, newest first"},
 			func(_ context.Context, in *callListIn) (CallList, error) { return listCalls(k, in) })
 		handle(a, Op{ID: "get-ladder", Method: http.MethodGet, Path: "/v1/calls/{call}/ladder", Tag: "calls", Errors: []int{404},
-			Summary: "What crossed the wire for a call, message by message, with the decisions between"},
+			Summary: "Get a call's SIP ladder and routing decisions"},
 			func(_ context.Context, in *callIn) (ladder.Ladder, error) {
 				l, err := find(k, in.Call)
 				for i := range l.Steps {
@@ -76,7 +76,7 @@ func CallsOf(k CallKeeper) Resource {
 				return l, err
 			})
 		handle(a, Op{ID: "get-messages", Method: http.MethodGet, Path: "/v1/calls/{call}/messages", Tag: "calls", Role: Operator, Errors: []int{404},
-			Summary: "A call's ladder with the text of its messages; what authenticates somebody or opens media is blotted out"},
+			Summary: "Get a call's SIP ladder with full messages; credentials and media keys are redacted"},
 			func(_ context.Context, in *callIn) (ladder.Ladder, error) { return find(k, in.Call) })
 		capture(a, k)
 		followCalls(a, k)
@@ -105,7 +105,7 @@ func listCalls(k CallKeeper, in *callListIn) (l CallList, err error) {
 func find(k CallKeeper, call string) (ladder.Ladder, error) {
 	l, ok := k.Find(call)
 	if !ok {
-		return l, NewProblem(http.StatusNotFound, "no_such_call", "no call %s is kept here, or its name is not told from others; list the calls, or ask the other edges", call)
+		return l, NewProblem(http.StatusNotFound, "no_such_call", "call %s was not found on this edge, or the prefix matches more than one call; list calls with `cutoverctl calls`, or try another edge", call)
 	}
 	return l, nil
 }
@@ -113,8 +113,8 @@ func find(k CallKeeper, call string) (ladder.Ladder, error) {
 // capture is a call as a pcapng file.
 func capture(a *API, k CallKeeper) {
 	op := a.operation(Op{ID: "get-pcap", Method: http.MethodGet, Path: "/v1/calls/{call}/pcap", Tag: "calls", Role: Operator, Errors: []int{404},
-		Summary: "A call's messages as a pcapng file, as Wireshark reads it"})
-	op.Responses = map[string]*huma.Response{"200": {Description: "The file", Content: map[string]*huma.MediaType{
+		Summary: "Download a call's SIP messages as a pcapng file for Wireshark"})
+	op.Responses = map[string]*huma.Response{"200": {Description: "The pcapng file", Content: map[string]*huma.MediaType{
 		"application/x-pcapng": {Schema: &huma.Schema{Type: "string", Format: "binary"}}}}}
 	huma.Register(a.huma, op, func(_ context.Context, in *callIn) (*huma.StreamResponse, error) {
 		l, err := find(k, in.Call)
@@ -134,17 +134,17 @@ func capture(a *API, k CallKeeper) {
 // followCalls tells of calls as their final responses go out.
 func followCalls(a *API, k CallKeeper) {
 	op := a.operation(Op{ID: "follow-calls", Method: http.MethodGet, Path: "/v1/calls/live", Tag: "calls", Errors: []int{503},
-		Summary: "Calls as their final responses go out, by server-sent events",
-		Text:    "Events of kind call have a Call as data; one of kind gap says how many were left out because they came too fast."})
+		Summary: "Stream calls as server-sent events",
+		Text:    "A call event is sent with each final response and contains a Call object. A gap event reports how many calls were skipped because the client could not keep up."})
 	r := op.Metadata[ruleKey].(rule)
 	r.stream = true
 	op.Metadata[ruleKey] = r
-	op.Responses = map[string]*huma.Response{"200": {Description: "Events, until the client hangs up", Content: map[string]*huma.MediaType{
+	op.Responses = map[string]*huma.Response{"200": {Description: "An event stream that stays open until the client disconnects", Content: map[string]*huma.MediaType{
 		"text/event-stream": {Schema: a.huma.OpenAPI().Components.Schemas.Schema(typeOf[ladder.Call](), true, "Call")}}}}
 	huma.Register(a.huma, op, func(_ context.Context, in *CallFilter) (*huma.StreamResponse, error) {
 		f := k.Follow(in.filter())
 		if f == nil {
-			return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "too many people follow calls already; hang up elsewhere, or ask again").RetryAfter(5 * time.Second)
+			return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "too many call streams are open; close one or try again later").RetryAfter(5 * time.Second)
 		}
 		return &huma.StreamResponse{Body: func(ctx huma.Context) {
 			defer k.Unfollow(f)

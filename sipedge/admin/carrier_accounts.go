@@ -17,7 +17,7 @@ type CarrierAccounts interface {
 
 // CarrierSelection selects carrier accounts.
 type CarrierSelection struct {
-	Carrier string `json:"carrier,omitempty" maxLength:"128" doc:"A name in carriers.accounts. Default: all accounts." example:"telnyx"`
+	Carrier string `json:"carrier,omitempty" maxLength:"128" doc:"An account name from carriers.accounts. Default: all accounts." example:"telnyx"`
 }
 
 // CarrierChecks is the result of verifying carrier accounts.
@@ -28,27 +28,27 @@ type CarrierChecks struct {
 // CarrierCheck is one check of one account.
 type CarrierCheck struct {
 	Carrier string   `json:"carrier" example:"telnyx"`
-	Type    string   `json:"type" doc:"The API of the account." example:"telnyx"`
+	Type    string   `json:"type" doc:"The carrier API that the account uses." example:"telnyx"`
 	Check   string   `json:"check" example:"credentials"`
 	Result  string   `json:"result" enum:"ok,warning,failed,skipped"`
-	Summary string   `json:"summary" doc:"Has no customer data, credentials or order IDs."`
-	Private string   `json:"private,omitempty" doc:"May have order IDs, URLs and the carrier's own text. Omit it from bug reports."`
-	Fields  []string `json:"fields,omitempty" doc:"The field names in the response for an order, without values."`
+	Summary string   `json:"summary" doc:"A summary that contains no customer data, credentials or order IDs."`
+	Private string   `json:"private,omitempty" doc:"Details that may contain order IDs, URLs and text from the carrier. Omit them from bug reports."`
+	Fields  []string `json:"fields,omitempty" doc:"The field names in the carrier's response for an order, without their values."`
 }
 
 // OpenCarrierOrders are the open port orders at carriers.
 type OpenCarrierOrders struct {
 	Orders []OpenCarrierOrder `json:"orders"`
-	Errors []string           `json:"errors,omitempty" doc:"One for each carrier whose orders could not be listed."`
+	Errors []string           `json:"errors,omitempty" doc:"One error for each carrier whose orders could not be listed."`
 	Paging
 }
 
 // OpenCarrierOrder is an open port order at a carrier.
 type OpenCarrierOrder struct {
-	From   string `json:"from" doc:"CARRIER:ORDER, as an import takes it." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
-	Status string `json:"status" doc:"The carrier's own status."`
+	From   string `json:"from" doc:"The order in CARRIER:ORDER format, for use in an import." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
+	Status string `json:"status" doc:"The status reported by the carrier."`
 	Draft  bool   `json:"draft,omitempty" doc:"The order has not been submitted and may be incomplete."`
-	Order  string `json:"order,omitempty" doc:"The order that it was imported as."`
+	Order  string `json:"order,omitempty" doc:"The local order ID, if the order has been imported."`
 }
 
 type carrierOrdersQuery struct {
@@ -60,12 +60,12 @@ type carrierOrdersQuery struct {
 func CarrierAccountsOf(c CarrierAccounts) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "check-carriers", Method: http.MethodPost, Path: "/v1/carriers/check", Tag: "orders", Errors: []int{404, 422}, Within: time.Minute, Reads: true, Role: Operator,
-			Summary: "Verify credentials, order parsing and webhook setup of carrier accounts, without changing anything"},
+			Summary: "Check the credentials, order parsing and webhook setup of carrier accounts (read-only)"},
 			func(ctx context.Context, in *struct{ Body CarrierSelection }) (CarrierChecks, error) {
 				return c.CheckCarriers(ctx, in.Body.Carrier)
 			})
 		handle(a, Op{ID: "list-carrier-orders", Method: http.MethodPost, Path: "/v1/carriers/orders", Tag: "orders", Errors: []int{404, 422, 503}, Within: time.Minute, Reads: true, Role: Operator,
-			Summary: "List the open port orders at carriers"},
+			Summary: "List open port orders in carrier accounts"},
 			func(ctx context.Context, in *carrierOrdersQuery) (OpenCarrierOrders, error) {
 				open, err := c.OpenCarrierOrders(ctx, in.Body.Carrier)
 				if err == nil {

@@ -17,27 +17,27 @@ type CarrierDesk interface {
 
 // OrderImport names a port order of a carrier, and says what the carrier does not know.
 type OrderImport struct {
-	From           string `json:"from" minLength:"3" maxLength:"128" doc:"CARRIER:ORDER, the carrier as carriers.accounts names it, and its own number of the order." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
-	Order          string `json:"order,omitempty" maxLength:"64" doc:"Name of the order here, or of one that is there and is to follow the carrier; left out, it is called CARRIER-ORDER." example:"o-1007"`
-	Customer       string `json:"customer_assignment,omitempty" maxLength:"256" doc:"Left out, the number records say it, or the reference that the order has at the carrier."`
-	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"Left out, the number records say it, or the carrier."`
-	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Make records of numbers that have none: with the legacy side, as long as they are not ported."`
-	TakeNumbers    bool   `json:"take_numbers,omitempty" doc:"Give an order that is there already the list of numbers that the carrier has by now. Approvals of the old list count no more."`
-	Bulk           bool   `json:"bulk,omitempty" doc:"The order comes from a carrier's list: refuse it if one of its numbers is in another open order, and accept an unknown losing provider."`
-	DryRun         bool   `json:"dry_run,omitempty" doc:"Show it, and keep nothing."`
+	From           string `json:"from" minLength:"3" maxLength:"128" doc:"The order to import, as CARRIER:ORDER. CARRIER is an account name from carriers.accounts, and ORDER is the carrier's order ID." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
+	Order          string `json:"order,omitempty" maxLength:"64" doc:"The ID for the new order, or the ID of an existing order to link to the carrier's order. Default: CARRIER-ORDER." example:"o-1007"`
+	Customer       string `json:"customer_assignment,omitempty" maxLength:"256" doc:"The customer. Default: the value in the number records, or else the customer reference on the carrier's order."`
+	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"The losing provider. Default: the value in the number records, or else the one reported by the carrier."`
+	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Create missing number records. Numbers that have not ported yet are routed to the legacy side."`
+	TakeNumbers    bool   `json:"take_numbers,omitempty" doc:"Replace the numbers of an existing order with the carrier's current list. This invalidates approvals for the old list."`
+	Bulk           bool   `json:"bulk,omitempty" doc:"Marks the request as part of a bulk import. The order is rejected if any of its numbers is in another open order, and an unknown losing provider is allowed."`
+	DryRun         bool   `json:"dry_run,omitempty" doc:"Preview the import without saving anything."`
 }
 
 // CarrierOrder is an order as its carrier has it.
 type CarrierOrder struct {
 	Carrier    string         `json:"carrier" example:"telnyx"`
-	ID         string         `json:"id" doc:"The carrier's number of the order."`
-	SupportKey string         `json:"support_key,omitempty" doc:"What the carrier's port desk asks for."`
+	ID         string         `json:"id" doc:"The carrier's order ID."`
+	SupportKey string         `json:"support_key,omitempty" doc:"The reference number to give the carrier's porting team."`
 	Parent     string         `json:"parent,omitempty" doc:"The order or group that this one was split from."`
-	Others     []string       `json:"others,omitempty" doc:"Orders that the carrier made of the same submission, and that were not taken over."`
-	Status     string         `json:"status,omitempty" doc:"In the carrier's own words." example:"foc-date-confirmed"`
-	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the carrier last said so."`
-	Problem    string         `json:"problem,omitempty" doc:"Why the order here does not stand as the carrier says."`
-	Binding    *order.Binding `json:"binding,omitempty" doc:"The SIP connections to which the carrier will deliver calls. Omitted if it does not say."`
+	Others     []string       `json:"others,omitempty" doc:"Other orders that the carrier created from the same submission and that have not been imported."`
+	Status     string         `json:"status,omitempty" doc:"The status reported by the carrier." example:"foc-date-confirmed"`
+	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the status was last fetched from the carrier."`
+	Problem    string         `json:"problem,omitempty" doc:"Why the local order is out of sync with the carrier's order."`
+	Binding    *order.Binding `json:"binding,omitempty" doc:"The SIP connections to which the carrier will deliver calls. Omitted if the carrier does not report them."`
 
 	UnknownFields []string `json:"unknown_fields,omitempty" doc:"Fields in the carrier's response that its specification does not list. They are ignored."`
 }
@@ -46,8 +46,8 @@ type CarrierOrder struct {
 func CarriersBy(d CarrierDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "import-order", Method: http.MethodPost, Path: "/v1/orders/import", Tag: "orders", Errors: []int{404, 409, 422, 502, 503}, Within: time.Minute,
-			Summary: "Take over a port order from a carrier: numbers, providers, date, and what is to be corrected",
-			Text:    "With a confirmed date it has a cutover, which is linted. An order that was taken over before is brought up to date."},
+			Summary: "Import a port order from a carrier",
+			Text:    "Imports the numbers, providers, FOC date and any rejection reasons. If the order has an FOC date, a cutover is also planned and linted. Importing the same order again updates it."},
 			func(ctx context.Context, in *struct{ Body OrderImport }) (Planned, error) {
 				p, err := d.ImportOrder(ctx, Asker(ctx), in.Body)
 				return p.zoned(), err

@@ -17,7 +17,7 @@ type CustomerAccount struct {
 	Name          string `json:"name,omitempty" example:"Acme Inc"`
 	ZIP           string `json:"zip,omitempty" example:"62025"`
 	AccountNumber string `json:"account_number,omitempty" example:"777"`
-	HasPIN        bool   `json:"has_pin" doc:"The PIN itself is never returned."`
+	HasPIN        bool   `json:"has_pin" doc:"Whether a PIN is on file. The PIN itself is never returned."`
 }
 
 // CustomerAccountChange changes a CustomerAccount. An omitted field is kept and an empty one is cleared.
@@ -30,15 +30,15 @@ type CustomerAccountChange struct {
 
 // PortOutReview is the data that the gaining carrier submitted, compared with the customer's record.
 type PortOutReview struct {
-	Customer string         `json:"customer_assignment,omitempty" doc:"Omitted if the numbers do not all belong to one customer; nothing is compared then."`
+	Customer string         `json:"customer_assignment,omitempty" doc:"The customer. Omitted if the numbers do not all belong to one customer, in which case no fields are compared."`
 	Fields   []PortOutField `json:"fields"`
 }
 
 // PortOutField is one value of a port-out request.
 type PortOutField struct {
 	Field  string `json:"field" enum:"name,zip,account_number,pin,authorized_name,address,requested_foc,pon,lsr"`
-	Sent   string `json:"sent,omitempty" doc:"Always omitted for the PIN."`
-	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"For name, zip, account_number and pin. not_checked: the PIN on file changed after the request arrived."`
+	Sent   string `json:"sent,omitempty" doc:"The value that the gaining carrier submitted. Always omitted for the PIN."`
+	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"The result of comparing name, zip, account_number or pin. not_checked means that the PIN on file changed after the request arrived."`
 }
 
 // CustomerPath names a customer.
@@ -51,7 +51,7 @@ func CustomerAccountsIn(c CustomerAccounts) Resource {
 	const path = "/v1/customers/{customer}/account"
 	return func(a *API) {
 		handle(a, Op{ID: "get-customer-account", Method: http.MethodGet, Path: path, Tag: "orders", Errors: []int{422, 503}, Role: Operator,
-			Summary: "Show the record that a customer's port-out requests are compared with"},
+			Summary: "Get the customer record used to validate port-out requests"},
 			func(ctx context.Context, in *CustomerPath) (CustomerAccount, error) {
 				return c.CustomerAccount(ctx, in.Customer)
 			})

@@ -18,12 +18,12 @@ type CutoverCallReader interface {
 
 // CutoverCalls is what became of the calls to the numbers of a cutover, on every edge.
 type CutoverCalls struct {
-	Seconds []CallSecond  `json:"seconds" nullable:"false" doc:"One for each second, edge and side that had a call."`
-	Notable []NotableCall `json:"notable" nullable:"false" doc:"The last calls that failed, were held or were carried by an exception; the latest first."`
-	Last    []SideCall    `json:"last,omitempty" doc:"The last call that each side got; exceptions are left out."`
-	Alone   string        `json:"alone,omitempty" doc:"Why calls of other edges are not known now."`
-	Cursor  string        `json:"cursor,omitempty" doc:"For the next question, which is then answered with what has changed."`
-	Changes bool          `json:"changes,omitempty" doc:"Seconds that are not here are as they were, and so is notable when it is empty."`
+	Seconds []CallSecond  `json:"seconds" nullable:"false" doc:"Call counts per second, edge and side. Seconds with no calls are omitted."`
+	Notable []NotableCall `json:"notable" nullable:"false" doc:"Recent calls that failed, were held or were rescued, newest first."`
+	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side, excluding routing exceptions such as rescues."`
+	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
+	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
+	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Omitted seconds are unchanged, and an empty notable list is unchanged."`
 }
 
 // SideCall is a call that a side got.
@@ -38,18 +38,18 @@ type SideCall struct {
 
 // CallSecond is the calls that one edge decided within one second for one side.
 type CallSecond struct {
-	At       time.Time `json:"at" doc:"Store time of the last of them."`
+	At       time.Time `json:"at" doc:"The Redis time of the last call in this second."`
 	Edge     string    `json:"edge"`
-	Side     string    `json:"routing_authority" enum:"legacy,speakops,none" doc:"none: refused by the edge."`
+	Side     string    `json:"routing_authority" enum:"legacy,speakops,none" doc:"The side that the calls were routed to, or none if the edge rejected them."`
 	Calls    int       `json:"calls"`
 	Answered int       `json:"answered,omitempty"`
-	Busy     int       `json:"busy,omitempty" doc:"Reached, and not answered: busy, declined, no answer, or given up while it rang."`
+	Busy     int       `json:"busy,omitempty" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int       `json:"failed,omitempty"`
-	Held     int       `json:"held,omitempty" doc:"Waited for the clock or for a name before they were decided."`
-	Rescued  int       `json:"rescued,omitempty" doc:"Carried by an exception, after the other side had failed."`
-	OneWay   int       `json:"one_way,omitempty" doc:"One end was not heard, as far as media runs through the edge."`
-	Short    int       `json:"short,omitempty" doc:"Answered, and over within five seconds."`
-	Repeated int       `json:"repeated,omitempty" doc:"Of the failed, one-way and short ones: the same caller had tried the same number within ten minutes."`
+	Held     int       `json:"held,omitempty" doc:"Calls that were delayed by clock uncertainty or a DNS lookup before being routed."`
+	Rescued  int       `json:"rescued,omitempty" doc:"Calls that were sent to this side because the other side failed."`
+	OneWay   int       `json:"one_way,omitempty" doc:"Calls with one-way audio. Detected only when the edge relays the media."`
+	Short    int       `json:"short,omitempty" doc:"Answered calls that ended within five seconds."`
+	Repeated int       `json:"repeated,omitempty" doc:"Failed, one-way and short calls in which the same caller had tried the same number in the previous ten minutes."`
 }
 
 // NotableCall is a call that somebody will want to look at.
@@ -61,28 +61,28 @@ type NotableCall struct {
 	Side         string    `json:"routing_authority"`
 	What         string    `json:"what" enum:"failed,refused,held,rescued,one_way"`
 	Outcome      string    `json:"outcome,omitempty"`
-	Because      string    `json:"because,omitempty" doc:"Why the edge refused it."`
+	Because      string    `json:"because,omitempty" doc:"Why the edge rejected the call."`
 }
 
 type cutoverCallsIn struct {
 	CutoverPath
-	Since  time.Time `query:"since" doc:"Decided at this instant or later; left out, all that are remembered."`
-	Cursor string    `query:"cursor" maxLength:"64" doc:"Of an earlier answer: only what has changed since. It goes without since."`
+	Since  time.Time `query:"since" doc:"Return only calls routed at or after this time. Default: all stored calls."`
+	Cursor string    `query:"cursor" maxLength:"64" doc:"The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since."`
 }
 
 // CutoverCallsOf shows what became of calls around a cutover.
 func CutoverCallsOf(r CutoverCallReader) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-cutover-calls", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/calls", Tag: "cutovers", Errors: []int{http.StatusUnprocessableEntity},
-			Summary: "What became of the calls to its numbers, second by second, on every edge",
-			Text:    "From the arming on, for two hours. Calls of other edges are a second old, and come by Redis; while that is away only this edge's are known."},
+			Summary: "Get per-second call counts for a cutover across all edges",
+			Text:    "Counts start when the cutover is armed and are kept for two hours. Counts from other edges are shared through Redis and lag by about one second. If Redis is unreachable, only this edge's calls are included."},
 			func(_ context.Context, in *cutoverCallsIn) (CutoverCalls, error) {
 				var c CutoverCalls
 				switch {
 				case in.Cursor == "":
 					c = r.CutoverCalls(in.Cutover, in.Since)
 				case !in.Since.IsZero():
-					return c, NewProblem(http.StatusUnprocessableEntity, "invalid", "since and cursor exclude each other; send one of them")
+					return c, NewProblem(http.StatusUnprocessableEntity, "invalid", "since and cursor are mutually exclusive; send only one")
 				default:
 					c = r.ChangedCalls(in.Cutover, in.Cursor)
 				}

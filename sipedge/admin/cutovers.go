@@ -20,62 +20,62 @@ type CutoverReader interface {
 type Cutover struct {
 	Cutover   string       `json:"cutover" example:"c-7"`
 	Order     string       `json:"order"`
-	Count     int          `json:"count" doc:"Numbers that change hands."`
+	Count     int          `json:"count" doc:"How many numbers the cutover moves."`
 	Purpose   string       `json:"purpose" enum:"port_in,snapback,port_out,switch_to_speakops,switch_to_legacy"`
 	Mode      string       `json:"mode" enum:"scheduled,manual,on_evidence,immediate"`
 	Phase     string       `json:"phase" enum:"planned,arming,armed,cancelling,cancelled,flipped,rolled_back,settled"`
 	Open      time.Time    `json:"window_open"`
 	Close     time.Time    `json:"window_close"`
-	At        *time.Time   `json:"at,omitempty" doc:"The instant of the flip, where it is fixed."`
-	AtSaid    string       `json:"at_said,omitempty" doc:"As the one who planned it said it: wall time and zone."`
-	Zone      string       `json:"zone,omitempty" doc:"In which its times were written." example:"America/Chicago"`
-	Return    *time.Time   `json:"rollback_until,omitempty" doc:"By the plan the old side is kept ready for a rollback until then."`
-	Holder    string       `json:"routing_authority" doc:"Of its numbers, now."`
-	Steps     []StepOf     `json:"steps" nullable:"false" doc:"Who holds the numbers from when on, by the committed revision."`
-	Plan      uint64       `json:"plan_revision" doc:"Counts the edits of the plan."`
-	Author    string       `json:"author" doc:"Of the last edit; somebody else approves."`
+	At        *time.Time   `json:"at,omitempty" doc:"The time of the flip, if it has been set."`
+	AtSaid    string       `json:"at_said,omitempty" doc:"The flip time as it was entered: a local time and time zone."`
+	Zone      string       `json:"zone,omitempty" doc:"The time zone in which the cutover's times were entered." example:"America/Chicago"`
+	Return    *time.Time   `json:"rollback_until,omitempty" doc:"The planned end of the rollback window. The old side stays available until then."`
+	Holder    string       `json:"routing_authority" doc:"The side that the numbers are currently routed to."`
+	Steps     []StepOf     `json:"steps" nullable:"false" doc:"The committed routing timeline: which side receives calls from each point in time."`
+	Plan      uint64       `json:"plan_revision" doc:"The plan's version, incremented on every edit."`
+	Author    string       `json:"author" doc:"The operator who last edited the plan. A different person must approve it."`
 	Approvals []Approval   `json:"approvals,omitempty"`
-	Revision  *RevisionRef `json:"revision,omitempty" doc:"Committed, and speaking of this cutover."`
-	Pending   *Pending     `json:"pending,omitempty" doc:"Proposed, and speaking of this cutover."`
-	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first one that the new side answered, or failed while it answers none."`
-	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"The last rehearsal that passed, of the plan as it is."`
+	Revision  *RevisionRef `json:"revision,omitempty" doc:"The committed revision that includes this cutover."`
+	Pending   *Pending     `json:"pending,omitempty" doc:"The pending revision that includes this cutover."`
+	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first call that the new side answered, or the first failed call if none has been answered."`
+	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"When the current plan last passed a rehearsal."`
 	Untested  string       `json:"untested,omitempty" doc:"Which edges placed no test call in that rehearsal, and why."`
 	E911Open  bool         `json:"e911_open,omitempty" doc:"The cutover is armed or flipped, and the E911 address of its numbers is not confirmed."`
-	Watch     *Watch       `json:"watch,omitempty" doc:"How the new side does since the flip, for as long as the plan has it watched."`
-	Next      []Next       `json:"next,omitempty" doc:"The commands that lead on from here, the usual one first."`
-	Held      *Hold        `json:"held,omitempty" doc:"It is armed, but does not flip until it is resumed."`
-	Requested string       `json:"requested_by,omitempty" doc:"The operator who is waiting for an approval, which then arms it."`
+	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the new side during the monitoring period after the flip."`
+	Next      []Next       `json:"next,omitempty" doc:"Suggested next commands, with the most common first."`
+	Held      *Hold        `json:"held,omitempty" doc:"Set if the cutover is on hold. It stays armed but does not flip until it is resumed."`
+	Requested string       `json:"requested_by,omitempty" doc:"The operator who requested approval. The cutover is armed as soon as it is approved."`
 }
 
 // Next is a command that leads on from where a cutover is.
 type Next struct {
 	Command string `json:"command" example:"cutoverctl arm c-7"`
-	For     string `json:"for" doc:"What it does, or when it is the right one."`
+	For     string `json:"for" doc:"What the command does, or when to use it."`
 }
 
 // Watch is how the side that got the numbers does.
 type Watch struct {
-	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"worse: customers' calls fail more often than before; one_edge, broken: test calls fail on some, on most edges; not_everywhere: test calls by a carrier do not come here."`
+	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, which may be chance. The finding is not works then."`
-	Over     bool         `json:"over,omitempty" doc:"The watch has ended, so the finding does not describe the present."`
-	Since    time.Time    `json:"since" doc:"When that was found."`
-	Judged   time.Time    `json:"judged" doc:"When the figures were taken."`
-	Until    time.Time    `json:"until" doc:"It is watched until then."`
-	Before   WatchedCalls `json:"before" doc:"Customers' calls on the old side: in the same hours of the same weekday of four earlier weeks, and in the two hours before the flip where these were fewer than 20."`
-	After    WatchedCalls `json:"after" doc:"Customers' calls on the new side."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, but too few to be conclusive. The finding is never works while this is set."`
+	Over     bool         `json:"over,omitempty" doc:"Monitoring has ended, so the finding may be out of date."`
+	Since    time.Time    `json:"since" doc:"When this finding was first reported."`
+	Judged   time.Time    `json:"judged" doc:"When the statistics were collected."`
+	Until    time.Time    `json:"until" doc:"When monitoring ends."`
+	Before   WatchedCalls `json:"before" doc:"Baseline customer calls on the old side, from the same weekday and hours in the previous four weeks. If there were fewer than 20, the two hours before the flip are also included."`
+	After    WatchedCalls `json:"after" doc:"Customer calls on the new side."`
 	Tests    []WatchTests `json:"tests,omitempty"`
-	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"What the plan's rollback.auto does; left out when the plan has none."`
-	Because  string       `json:"because,omitempty" doc:"Why the numbers did not go back by themselves."`
+	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The state of the automatic rollback. Omitted if the plan does not set rollback.auto."`
+	Because  string       `json:"because,omitempty" doc:"Why the automatic rollback did not happen."`
 }
 
 // WatchedCalls is what became of customers' calls.
 type WatchedCalls struct {
 	Answered int `json:"answered"`
-	Busy     int `json:"busy,omitempty" doc:"Reached, and not answered."`
+	Busy     int `json:"busy,omitempty" doc:"Calls that reached the destination but were not answered."`
 	Failed   int `json:"failed,omitempty"`
-	Short    int `json:"short,omitempty" doc:"Answered, and over within seconds."`
-	OneWay   int `json:"one_way,omitempty" doc:"Answered, and one end was not heard."`
+	Short    int `json:"short,omitempty" doc:"Answered calls that ended within a few seconds."`
+	OneWay   int `json:"one_way,omitempty" doc:"Answered calls with one-way audio."`
 }
 
 // WatchTests are the test calls of one edge to the new side.
@@ -83,22 +83,22 @@ type WatchTests struct {
 	Edge     string `json:"edge"`
 	Calls    int    `json:"calls"`
 	Failed   int    `json:"failed,omitempty"`
-	Last     string `json:"last,omitempty" doc:"What was wrong with the last one that failed."`
-	Uncalled string `json:"uncalled,omitempty" doc:"Why this edge places none."`
+	Last     string `json:"last,omitempty" doc:"The error from the most recent failed test call."`
+	Uncalled string `json:"uncalled,omitempty" doc:"Why this edge is not placing test calls."`
 
-	ByCarrier *CarrierTests `json:"by_carrier,omitempty" doc:"Left out where no carrier is configured, or the plan asks for none."`
+	ByCarrier *CarrierTests `json:"by_carrier,omitempty" doc:"Test calls placed through a carrier. Omitted if no test carrier is configured or the plan does not request them."`
 }
 
 // CarrierTests are test calls that one edge places by a carrier, to come back by the public number.
 type CarrierTests struct {
 	Carrier   string `json:"carrier"`
-	Here      int    `json:"here" doc:"They came to an edge, and the new side answered and was heard."`
-	Failed    int    `json:"failed,omitempty" doc:"They came to an edge, and the new side did not answer or was not heard."`
-	Elsewhere int    `json:"elsewhere,omitempty" doc:"The network brought them to somebody else, or knows nobody at the number."`
-	Uncarried int    `json:"uncarried,omitempty" doc:"The carrier refused or was silent, which says nothing about the number."`
-	Unclear   int    `json:"unclear,omitempty" doc:"It cannot be told where they went."`
-	Last      string `json:"last,omitempty" doc:"What was wrong with the last one that did not come here and get through."`
-	Uncalled  string `json:"uncalled,omitempty" doc:"Why the last one was not placed."`
+	Here      int    `json:"here" doc:"Calls that reached an edge and were answered by the new side with audio."`
+	Failed    int    `json:"failed,omitempty" doc:"Calls that reached an edge but were not answered by the new side or had no audio."`
+	Elsewhere int    `json:"elsewhere,omitempty" doc:"Calls that the PSTN delivered elsewhere or rejected because the number is unassigned."`
+	Uncarried int    `json:"uncarried,omitempty" doc:"Calls that the carrier rejected or did not respond to. These are inconclusive."`
+	Unclear   int    `json:"unclear,omitempty" doc:"Calls whose destination could not be determined."`
+	Last      string `json:"last,omitempty" doc:"The error from the most recent unsuccessful call."`
+	Uncalled  string `json:"uncalled,omitempty" doc:"Why the most recent call was not placed."`
 }
 
 // StepOf is one step of a timeline.
@@ -111,16 +111,16 @@ type StepOf struct {
 type RevisionRef struct {
 	ID     string    `json:"id"`
 	Number uint64    `json:"number"`
-	Since  time.Time `json:"since,omitzero" doc:"When it was committed."`
+	Since  time.Time `json:"since,omitzero" doc:"When the revision was committed."`
 }
 
 // Pending is a revision that waits for its members.
 type Pending struct {
 	RevisionRef
 	Proposer string    `json:"proposer"`
-	Deadline time.Time `json:"deadline" doc:"Without all of them by then it is aborted."`
-	Differs  time.Time `json:"differs,omitzero" doc:"The first instant at which an answer changes."`
-	Waiting  []string  `json:"waiting,omitempty" doc:"Edges that have not acknowledged it."`
+	Deadline time.Time `json:"deadline" doc:"The revision is aborted unless every edge acknowledges it by this time."`
+	Differs  time.Time `json:"differs,omitzero" doc:"The earliest time at which the revision changes routing."`
+	Waiting  []string  `json:"waiting,omitempty" doc:"Edges that have not acknowledged the revision."`
 }
 
 // Approval is one person's word for an action.
@@ -129,7 +129,7 @@ type Approval struct {
 	By      string    `json:"by"`
 	At      time.Time `json:"at"`
 	Expires time.Time `json:"expires"`
-	Void    string    `json:"void,omitempty" doc:"Why it is not good any more."`
+	Void    string    `json:"void,omitempty" doc:"Why the approval is no longer valid."`
 }
 
 // FirstCall is the first call that the new side answered, or the first that failed
@@ -138,7 +138,7 @@ type FirstCall struct {
 	Edge   string    `json:"edge"`
 	At     time.Time `json:"at"`
 	Call   string    `json:"call"`
-	Failed string    `json:"failed,omitempty" doc:"Why, when no call was answered there yet." example:"gateways_failed"`
+	Failed string    `json:"failed,omitempty" doc:"Why the call failed. Set only if the new side has not answered any call yet." example:"gateways_failed"`
 }
 
 // Proposal is what an action would change, complete: who approves it approves
@@ -146,37 +146,37 @@ type FirstCall struct {
 type Proposal struct {
 	Cutover  string   `json:"cutover"`
 	Action   string   `json:"action"`
-	Digest   string   `json:"digest" doc:"Of numbers, papers, steps and revisions; an approval is bound to it."`
+	Digest   string   `json:"digest" doc:"A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest."`
 	Count    int      `json:"count"`
-	Numbers  []string `json:"numbers" nullable:"false" doc:"The first of them."`
-	From     string   `json:"from" doc:"Who holds them now."`
-	To       string   `json:"to" doc:"Who holds them afterwards."`
-	Zone     string   `json:"zone,omitempty" doc:"Of its cutover."`
-	Steps    []StepOf `json:"steps" nullable:"false" doc:"The timeline afterwards; empty where the store finds the instant."`
-	Earliest string   `json:"earliest,omitempty" doc:"How soon it takes force, such as 3s after it is accepted."`
-	Says     []string `json:"says" nullable:"false" doc:"What changes, for people."`
-	Approved string   `json:"approved_before_by,omitempty" doc:"Who approved it last, when it was another one than now."`
-	Since    []string `json:"changed_since,omitempty" doc:"What is different from what was approved then."`
-	Hinders  []string `json:"hinders" nullable:"false" doc:"What keeps it from being done now, and what to do about it."`
+	Numbers  []string `json:"numbers" nullable:"false" doc:"The first few affected numbers."`
+	From     string   `json:"from" doc:"The side that the numbers are currently routed to."`
+	To       string   `json:"to" doc:"The side that the numbers will be routed to."`
+	Zone     string   `json:"zone,omitempty" doc:"The cutover's time zone."`
+	Steps    []StepOf `json:"steps" nullable:"false" doc:"The routing timeline after the change. Empty if the time is determined when the change is accepted."`
+	Earliest string   `json:"earliest,omitempty" doc:"How soon the change takes effect, such as 3s after it is accepted."`
+	Says     []string `json:"says" nullable:"false" doc:"A human-readable description of the changes."`
+	Approved string   `json:"approved_before_by,omitempty" doc:"The last approver, if the proposal has changed since that approval."`
+	Since    []string `json:"changed_since,omitempty" doc:"What has changed since the last approval."`
+	Hinders  []string `json:"hinders" nullable:"false" doc:"Problems that currently block the action, and how to fix them."`
 }
 
 // Lint is what a plan looks like to a porting desk.
 type Lint struct {
 	Findings []Finding `json:"findings" nullable:"false"`
-	Blocking int       `json:"blocking" doc:"Errors, and warnings that nobody has acknowledged by name."`
-	Zone     string    `json:"zone,omitempty" doc:"Of its cutover."`
+	Blocking int       `json:"blocking" doc:"The number of errors and unaccepted warnings."`
+	Zone     string    `json:"zone,omitempty" doc:"The cutover's time zone."`
 }
 
 // Finding is one thing that was found.
 type Finding struct {
-	Name         string   `json:"name" doc:"Stable; a warning is acknowledged by it." example:"btn_in_partial_port"`
+	Name         string   `json:"name" doc:"The stable finding code. Use it to accept a warning." example:"btn_in_partial_port"`
 	Severity     string   `json:"severity" enum:"error,warning"`
 	Where        string   `json:"where,omitempty"`
 	Text         string   `json:"text"`
 	Do           string   `json:"do"`
-	Count        int      `json:"count,omitempty" doc:"Numbers concerned."`
-	Numbers      []string `json:"numbers,omitempty" doc:"The first of them."`
-	Acknowledged string   `json:"acknowledged,omitempty" doc:"By whom."`
+	Count        int      `json:"count,omitempty" doc:"How many numbers are affected."`
+	Numbers      []string `json:"numbers,omitempty" doc:"The first few affected numbers."`
+	Acknowledged string   `json:"acknowledged,omitempty" doc:"The operator who accepted the warning."`
 }
 
 // CutoverList is every cutover that is known.
@@ -194,14 +194,14 @@ type CutoverPath struct {
 type ProposalQuery struct {
 	CutoverPath
 	Action string `query:"action" required:"true" enum:"arm,cancel,move,flip,rollback"`
-	At     string `query:"at" maxLength:"100" doc:"Of a move: an instant, or a wall time and its zone."`
+	At     string `query:"at" maxLength:"100" doc:"The new time for a move: an RFC 3339 timestamp, or a local time and time zone."`
 }
 
 // CutoversOf shows cutovers, and what may be done with them.
 func CutoversOf(d CutoverReader) Resource {
 	tag, path := "cutovers", "/v1/cutovers/{cutover}"
 	return func(a *API) {
-		historyOf(a, Op{ID: "list-cutovers", Path: "/v1/cutovers", Tag: tag, Summary: "Every cutover, live ones first"},
+		historyOf(a, Op{ID: "list-cutovers", Path: "/v1/cutovers", Tag: tag, Summary: "List cutovers, active ones first"},
 			cutoversSince(d),
 			func(x *Cutover) string { return x.Cutover },
 			func(page []Cutover, p Paging) CutoverList {
@@ -210,23 +210,23 @@ func CutoversOf(d CutoverReader) Resource {
 				}
 				return CutoverList{page, p}
 			})
-		handle(a, Op{ID: "get-cutover", Method: http.MethodGet, Path: path, Tag: tag, Errors: []int{404}, Summary: "One cutover, and how far it is"},
+		handle(a, Op{ID: "get-cutover", Method: http.MethodGet, Path: path, Tag: tag, Errors: []int{404}, Summary: "Get a cutover and its progress"},
 			func(ctx context.Context, in *CutoverPath) (Cutover, error) {
 				c, err := d.Cutover(ctx, in.Cutover)
 				c.inZone()
 				return c, err
 			})
 		handle(a, Op{ID: "get-proposal", Method: http.MethodGet, Path: path + "/proposal", Tag: tag, Errors: []int{404, 409, 422},
-			Summary: "What would this action change? Nothing is changed by asking"},
+			Summary: "Preview the effect of an action on a cutover"},
 			func(ctx context.Context, in *ProposalQuery) (Proposal, error) {
 				if (in.Action == "move") != (in.At != "") {
-					return Proposal{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "at belongs to a move, and a move has one")
+					return Proposal{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "the at parameter is required for the move action and is not allowed for other actions")
 				}
 				p, err := d.Proposal(ctx, in.Cutover, in.Action, in.At)
 				p.inZone()
 				return p, err
 			})
-		handle(a, Op{ID: "lint-cutover", Method: http.MethodGet, Path: path + "/lint", Tag: tag, Errors: []int{404, 503}, Summary: "Everything that should be put right first"},
+		handle(a, Op{ID: "lint-cutover", Method: http.MethodGet, Path: path + "/lint", Tag: tag, Errors: []int{404, 503}, Summary: "Check a cutover for errors and warnings"},
 			func(ctx context.Context, in *CutoverPath) (Lint, error) {
 				l, err := d.Lint(ctx, in.Cutover)
 				l.inZone()

@@ -27,48 +27,48 @@ type CutoverDesk interface {
 
 // Acknowledgement takes warnings upon a person.
 type Acknowledgement struct {
-	Warnings []string `json:"warnings" minItems:"1" maxItems:"64" nullable:"false" doc:"By name."`
+	Warnings []string `json:"warnings" minItems:"1" maxItems:"64" nullable:"false" doc:"The finding codes of the warnings to accept."`
 	Because  string   `json:"because" minLength:"1" maxLength:"256"`
 }
 
 // Approving is a person's word for an action.
 type Approving struct {
 	Action string `json:"action" enum:"arm,rollback"`
-	Digest string `json:"digest" minLength:"64" maxLength:"64" doc:"Of the proposal as it was read: what is approved is that and nothing else."`
+	Digest string `json:"digest" minLength:"64" maxLength:"64" doc:"The digest of the reviewed proposal. The approval applies only to that exact proposal."`
 }
 
 // Acting asks for an action as its proposal was read.
 type Acting struct {
-	Digest string `json:"digest" minLength:"64" maxLength:"64" doc:"Of the proposal as it was read; when it is another by now, nothing is done."`
-	Reason string `json:"reason,omitempty" maxLength:"256" doc:"For the journal."`
+	Digest string `json:"digest" minLength:"64" maxLength:"64" doc:"The digest of the reviewed proposal. The request fails if the proposal has changed since then."`
+	Reason string `json:"reason,omitempty" maxLength:"256" doc:"The reason to record in the journal."`
 }
 
 // Moving asks for another instant.
 type Moving struct {
 	Acting
-	At string `json:"at" minLength:"1" maxLength:"100" doc:"An instant, or a wall time and its zone." example:"2026-03-03 10:00 America/Chicago"`
+	At string `json:"at" minLength:"1" maxLength:"100" doc:"The new time: an RFC 3339 timestamp, or a local time and time zone." example:"2026-03-03 10:00 America/Chicago"`
 }
 
 // Changed is what became of a change.
 type Changed struct {
 	Cutover  Cutover     `json:"cutover"`
-	State    string      `json:"state" enum:"committed,waiting,aborted" doc:"committed: every live member has it journaled, and Redis is no longer needed; waiting: it is not decided yet; aborted: the old timeline stands."`
+	State    string      `json:"state" enum:"committed,waiting,aborted" doc:"The state of the change. committed: every active edge has saved it, and it no longer depends on Redis. waiting: the outcome is not known yet. aborted: the previous timeline remains in effect."`
 	Revision RevisionRef `json:"revision"`
-	Says     string      `json:"says" doc:"For people."`
-	Missing  []Missing   `json:"missing,omitempty" doc:"Who has not acknowledged."`
-	Replicas string      `json:"replicas,omitempty" doc:"How far the store has copied it, such as 1 of 2."`
+	Says     string      `json:"says" doc:"A human-readable summary."`
+	Missing  []Missing   `json:"missing,omitempty" doc:"Edges that have not acknowledged the change."`
+	Replicas string      `json:"replicas,omitempty" doc:"How many Redis replicas have the change, such as 1 of 2."`
 }
 
 // Missing is an edge that a change waits for, or failed by.
 type Missing struct {
 	Edge      string     `json:"edge"`
-	Because   string     `json:"because,omitempty" doc:"Why it refused."`
-	Heartbeat *time.Time `json:"heartbeat,omitempty" doc:"Its last sign of life."`
+	Because   string     `json:"because,omitempty" doc:"Why the edge rejected the change."`
+	Heartbeat *time.Time `json:"heartbeat,omitempty" doc:"The time of the edge's last heartbeat."`
 }
 
 // Rehearsal is how one went.
 type Rehearsal struct {
-	Digest   string           `json:"digest" doc:"Of the proposal it is good for."`
+	Digest   string           `json:"digest" doc:"The digest of the proposal that was rehearsed."`
 	At       time.Time        `json:"at"`
 	By       string           `json:"by"`
 	Passed   bool             `json:"passed"`
@@ -81,10 +81,10 @@ type Rehearsal struct {
 // RehearsalStage is one edge's part.
 type RehearsalStage struct {
 	Edge   string   `json:"edge"`
-	Right  int      `json:"right" doc:"Answers as planned, of all numbers at T-1s, T and T+1s."`
+	Right  int      `json:"right" doc:"How many routing decisions matched the plan. Each number is checked one second before, at, and one second after the flip."`
 	Wrong  int      `json:"wrong"`
-	Probes []string `json:"probes,omitempty" doc:"Gateways that did not answer."`
-	Calls  []string `json:"calls,omitempty" doc:"How the test calls went."`
+	Probes []string `json:"probes,omitempty" doc:"Gateways that did not respond to a probe."`
+	Calls  []string `json:"calls,omitempty" doc:"The results of the test calls."`
 }
 
 type changing[T any] struct {
@@ -100,13 +100,13 @@ func CutoversBy(d CutoverDesk) Resource {
 			Summary: summary, Text: text, Within: 45 * time.Second}
 	}
 	return func(a *API) {
-		handle(a, op("acknowledge", "Take warnings of the lint upon oneself, by name", ""),
+		handle(a, op("acknowledge", "Accept lint warnings", ""),
 			func(ctx context.Context, in *changing[Acknowledgement]) (Lint, error) {
 				l, err := d.Acknowledge(ctx, Asker(ctx), in.Cutover, in.Body)
 				l.inZone()
 				return l, err
 			})
-		rehearse := op("rehearse", "Lint, ask every edge about every number, probe, and place a test call per side", "An approval to arm wants its result.")
+		rehearse := op("rehearse", "Rehearse a cutover", "Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before arming can be approved.")
 		rehearse.Within = 2 * time.Minute
 		handle(a, rehearse, func(ctx context.Context, in *CutoverPath) (Rehearsal, error) {
 			r, err := d.Rehearse(ctx, Asker(ctx), in.Cutover)
@@ -115,7 +115,7 @@ func CutoversBy(d CutoverDesk) Resource {
 			sentences(r.Lint.Zone, each(r.Failures)...)
 			return r, err
 		})
-		approve := op("approve", "Approve an action, as its proposal reads", "For approvers, and not for the author of the plan. It expires, an edit voids it, and it is good for one arming or one rollback. A rollback may be approved before the flip.")
+		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. The author of the plan cannot approve it. An approval is valid for one use, until it expires or the plan is edited. A rollback can be approved before the flip.")
 		approve.Role = Approver
 		handle(a, approve, func(ctx context.Context, in *changing[Approving]) (Cutover, error) {
 			c, err := d.Approve(ctx, Asker(ctx), in.Cutover, in.Body)
@@ -126,16 +126,16 @@ func CutoversBy(d CutoverDesk) Resource {
 			verb, summary, text string
 			do                  func(CutoverDesk, context.Context, Person, string, Acting) (Changed, error)
 		}{
-			{"arm", "Let it flip by itself", "Wants an approval of another person. It is armed once every live member has journaled it.", CutoverDesk.Arm},
-			{"cancel", "Take it off the schedule", "", CutoverDesk.Cancel},
-			{"flip", "Flip now: as soon as every edge can know", "", CutoverDesk.Flip},
-			{"rollback", "Give the numbers back, as soon as every edge can know", "Wants an approval of another person.", CutoverDesk.Rollback},
+			{"arm", "Arm a cutover so that it flips as planned", "Requires approval from a second person. The cutover is armed once every active edge has saved it.", CutoverDesk.Arm},
+			{"cancel", "Cancel an armed cutover", "", CutoverDesk.Cancel},
+			{"flip", "Flip an armed cutover as soon as all edges can apply the change", "", CutoverDesk.Flip},
+			{"rollback", "Roll back a cutover as soon as all edges can apply the change", "Routes the numbers back to the old side. Requires approval from a second person.", CutoverDesk.Rollback},
 		} {
 			handle(a, op(one.verb, one.summary, one.text), func(ctx context.Context, in *changing[Acting]) (Changed, error) {
 				return whole(one.do(d, ctx, Asker(ctx), in.Cutover, in.Body))
 			})
 		}
-		handle(a, op("move", "Flip at another instant", ""), func(ctx context.Context, in *changing[Moving]) (Changed, error) {
+		handle(a, op("move", "Move an armed cutover to a different time", ""), func(ctx context.Context, in *changing[Moving]) (Changed, error) {
 			return whole(d.Move(ctx, Asker(ctx), in.Cutover, in.Body))
 		})
 	}

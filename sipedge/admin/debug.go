@@ -10,17 +10,17 @@ import (
 
 // Build is what the program was built from.
 type Build struct {
-	Version  string            `json:"version" doc:"Of the module."`
+	Version  string            `json:"version" doc:"The module version."`
 	Go       string            `json:"go" example:"go1.26"`
-	Revision string            `json:"revision,omitempty" doc:"Of the source."`
-	Changed  bool              `json:"changed" doc:"The source was not as that revision has it."`
-	Modules  map[string]string `json:"modules" doc:"Every library and its version."`
+	Revision string            `json:"revision,omitempty" doc:"The source control revision."`
+	Changed  bool              `json:"changed" doc:"Whether the source tree had uncommitted changes."`
+	Modules  map[string]string `json:"modules" doc:"The version of each dependency."`
 }
 
 // BuildInfo shows what the program was built from.
 func BuildInfo() Resource {
 	return func(a *API) {
-		show(a, Op{ID: "get-build", Path: "/v1/build", Tag: "debug", Role: Operator, Summary: "What this program was built from"}, readBuild)
+		show(a, Op{ID: "get-build", Path: "/v1/build", Tag: "debug", Role: Operator, Summary: "Get build information"}, readBuild)
 	}
 }
 

@@ -16,8 +16,8 @@ type PlanRemover interface {
 
 // Deleting is a person's word that something was planned by mistake.
 type Deleting struct {
-	Reason  string `json:"reason" minLength:"1" maxLength:"256" doc:"For the journal."`
-	Confirm string `json:"confirm" doc:"Its name again."`
+	Reason  string `json:"reason" minLength:"1" maxLength:"256" doc:"The reason to record in the journal."`
+	Confirm string `json:"confirm" doc:"The ID of the order or cutover, repeated to confirm the deletion."`
 }
 
 // Deleted says that it is gone.
@@ -29,14 +29,14 @@ type Deleted struct {
 func PlansRemovedBy(d PlanRemover) Resource {
 	one := func(ctx context.Context, id string, in Deleting, remove func(context.Context, Person, string, string) error) (Deleted, error) {
 		if in.Confirm != id {
-			return Deleted{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm: write %.80q once more to delete it", id)
+			return Deleted{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "deletion is not confirmed; set confirm to %.80q", id)
 		}
 		return Deleted{id}, remove(ctx, Asker(ctx), id, in.Reason)
 	}
 	return func(a *API) {
 		handle(a, Op{ID: "delete-order", Method: http.MethodPost, Path: "/v1/orders/{order}/delete", Tag: "orders", Errors: []int{404, 409, 422, 503},
-			Summary: "Delete an order that was planned by mistake, with its cutovers",
-			Text:    "Only one that never moved a number. Number records stay as they are, and the journal keeps what was planned."},
+			Summary: "Delete an order created by mistake, along with its cutovers",
+			Text:    "Only an order that has never changed routing can be deleted. Number records are not affected, and the journal keeps the order's history."},
 			func(ctx context.Context, in *struct {
 				OrderPath
 				Body Deleting
@@ -44,7 +44,7 @@ func PlansRemovedBy(d PlanRemover) Resource {
 				return one(ctx, in.Order, in.Body, d.DeleteOrder)
 			})
 		handle(a, Op{ID: "delete-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/delete", Tag: "cutovers", Errors: []int{404, 409, 422, 503},
-			Summary: "Delete a cutover that was planned by mistake", Text: "Only one that never moved a number; its order stays."},
+			Summary: "Delete a cutover that was planned by mistake", Text: "Only a cutover that has never changed routing can be deleted. Its order is not affected."},
 			func(ctx context.Context, in *changing[Deleting]) (Deleted, error) {
 				return one(ctx, in.Cutover, in.Body, d.DeleteCutover)
 			})

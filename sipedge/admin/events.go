@@ -26,8 +26,8 @@ const (
 
 // eventsIn is a request for events.
 type eventsIn struct {
-	Last string   `header:"Last-Event-ID" doc:"The last event that was seen: go on behind it. 0 is all that is remembered; without it, from now on."`
-	Kind []string `query:"kind,explode" maxItems:"16" doc:"Only kinds that begin so, such as cutover."`
+	Last string   `header:"Last-Event-ID" doc:"Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."`
+	Kind []string `query:"kind,explode" maxItems:"16" doc:"Return only events whose kind starts with this prefix, such as cutover."`
 }
 
 // EventsOf lets people listen to a bus, by server-sent events.
@@ -35,14 +35,14 @@ func EventsOf(bus *Bus) Resource {
 	taken := listeners{of: map[string]int{}}
 	return func(a *API) {
 		op := a.operation(Op{ID: "stream-events", Method: http.MethodGet, Path: "/v1/events", Tag: "events", Errors: []int{422, 503},
-			Summary: "What happens, as it happens, by server-sent events",
-			Text: "Each event has an id, its kind as event, and as data the JSON of Event. Two kinds are the stream's own: gap says that events were " +
-				"missed (its data says why): read anew what you keep; and a comment comes every 15 s while nothing else does. " +
-				"The stream ends when tokens change or the edge stops; ask again with Last-Event-ID."})
+			Summary: "Stream changes as server-sent events",
+			Text: "Each message has an id, an event name that matches its kind, and an Event object as its data. A gap event means that events were " +
+				"missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. " +
+				"The stream closes when tokens change or the edge stops. To resume, reconnect with Last-Event-ID."})
 		r := op.Metadata[ruleKey].(rule)
 		r.stream = true
 		op.Metadata[ruleKey] = r
-		op.Responses = map[string]*huma.Response{"200": {Description: "Events, until the client hangs up", Content: map[string]*huma.MediaType{
+		op.Responses = map[string]*huma.Response{"200": {Description: "An event stream that stays open until the client disconnects", Content: map[string]*huma.MediaType{
 			"text/event-stream": {Schema: a.huma.OpenAPI().Components.Schemas.Schema(typeOf[Event](), true, "Event")}}}}
 		huma.Register(a.huma, op, func(c context.Context, in *eventsIn) (*huma.StreamResponse, error) {
 			at, missed, err := bus.at(in.Last)
@@ -51,7 +51,7 @@ func EventsOf(bus *Bus) Resource {
 			}
 			name := Actor(c)
 			if !taken.enter(name) {
-				return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "%d people listen already, or %d with this token; hang up elsewhere, or ask again", maxStreams, eachStreams).RetryAfter(5 * time.Second)
+				return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "too many event streams are open (the limit is %d in total and %d per token); close one or try again later", maxStreams, eachStreams).RetryAfter(5 * time.Second)
 			}
 			return &huma.StreamResponse{Body: func(ctx huma.Context) {
 				defer taken.leave(name)

@@ -16,38 +16,38 @@ type Explainer interface {
 
 // Question is a call that somebody wonders about.
 type Question struct {
-	Number string    `json:"number" minLength:"1" maxLength:"64" doc:"The called number, in E.164 or as the trunk's callers dial it." example:"+12025550143"`
-	At     time.Time `json:"at,omitzero" doc:"The instant; left out, now."`
-	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The trunk the call comes on; without one, what is decided is the same, and the SIP code is that of the profile generic."`
-	Caller string    `json:"caller,omitempty" maxLength:"64" doc:"The caller, for the loop guard."`
-	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"A test override, as a trunk trusted for it would send."`
-	PSAP   bool      `json:"psap,omitempty" doc:"An emergency call-back, from a trunk trusted for it."`
+	Number string    `json:"number" minLength:"1" maxLength:"64" doc:"The called number, in E.164 format or as dialed on the trunk." example:"+12025550143"`
+	At     time.Time `json:"at,omitzero" doc:"The time of the call. Default: now."`
+	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, the decision is the same, but the SIP response code comes from the generic profile."`
+	Caller string    `json:"caller,omitempty" maxLength:"64" doc:"The caller ID, used for loop detection."`
+	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"Simulate a test override from a trunk with trust.test_override."`
+	PSAP   bool      `json:"psap,omitempty" doc:"Simulate a PSAP callback from a trunk with trust.psap_callback."`
 }
 
 // Explanation is where the call goes, and everything that was asked on the way.
 type Explanation struct {
 	Edge         string         `json:"edge"`
 	PublicNumber string         `json:"public_number,omitempty"`
-	At           time.Time      `json:"at" doc:"Store time, as this edge reads it."`
+	At           time.Time      `json:"at" doc:"The Redis time, as estimated by this edge."`
 	ClockError   float64        `json:"clock_error_seconds"`
 	Trunk        string         `json:"trunk,omitempty"`
-	Decision     string         `json:"decision" doc:"In one line, as in logs and ladders." example:"route speakops via=so1 because=cut"`
+	Decision     string         `json:"decision" doc:"The decision in the one-line format used in logs and ladders." example:"route speakops via=so1 because=cut"`
 	Kind         string         `json:"kind" enum:"route,refuse,hold"`
 	Authority    string         `json:"routing_authority,omitempty"`
 	Because      string         `json:"because"`
 	Route        string         `json:"route,omitempty"`
 	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI from the record that is called instead of the public number."`
-	Gateways     []string       `json:"gateways,omitempty" doc:"In the order they are tried."`
-	Until        *time.Time     `json:"until,omitempty" doc:"A call that is held is decided then."`
+	Gateways     []string       `json:"gateways,omitempty" doc:"The gateways, in the order in which they are tried."`
+	Until        *time.Time     `json:"until,omitempty" doc:"When a held call will be routed."`
 	Intent       string         `json:"intent,omitempty"`
-	Outcome      string         `json:"outcome,omitempty" doc:"Of a call that is refused."`
-	Code         int            `json:"code,omitempty" doc:"What the trunk is answered then."`
+	Outcome      string         `json:"outcome,omitempty" doc:"The outcome, if the call is rejected."`
+	Code         int            `json:"code,omitempty" doc:"The SIP response code sent to the trunk, if the call is rejected."`
 	Reason       string         `json:"reason,omitempty"`
 	Revision     uint64         `json:"revision,omitempty"`
 	PortingState string         `json:"porting_state,omitempty"`
-	Steps        []ExplainStep  `json:"steps" nullable:"false" doc:"Every condition the call passed, in order."`
-	Otherwise    string         `json:"otherwise,omitempty" doc:"What would change the answer."`
-	Turnings     []ExplainTurns `json:"turnings" nullable:"false" doc:"When the answer becomes another by itself."`
+	Steps        []ExplainStep  `json:"steps" nullable:"false" doc:"The routing rules that were evaluated, in order."`
+	Otherwise    string         `json:"otherwise,omitempty" doc:"What would change the decision."`
+	Turnings     []ExplainTurns `json:"turnings" nullable:"false" doc:"Future times at which the decision changes automatically."`
 }
 
 // ExplainStep is one condition and what it said.
@@ -88,11 +88,11 @@ type ExplanationOrProblem struct {
 // questionIn is a Question in a query. There a plus may arrive as a blank.
 type questionIn struct {
 	Number string    `query:"number" required:"true" minLength:"1" maxLength:"64" doc:"The called number." example:"+12025550143"`
-	At     time.Time `query:"at" doc:"The instant; left out, now."`
-	Trunk  string    `query:"trunk" maxLength:"128" doc:"The trunk the call comes on."`
-	Caller string    `query:"caller" maxLength:"64" doc:"The caller, for the loop guard."`
-	Forced string    `query:"forced" enum:"legacy,speakops" doc:"A test override."`
-	PSAP   bool      `query:"psap" doc:"An emergency call-back."`
+	At     time.Time `query:"at" doc:"The time of the call. Default: now."`
+	Trunk  string    `query:"trunk" maxLength:"128" doc:"The inbound trunk."`
+	Caller string    `query:"caller" maxLength:"64" doc:"The caller ID, used for loop detection."`
+	Forced string    `query:"forced" enum:"legacy,speakops" doc:"Simulate a test override."`
+	PSAP   bool      `query:"psap" doc:"Simulate a PSAP callback."`
 }
 
 // Query is a Question as it is asked.
@@ -115,8 +115,8 @@ func (q Question) Query() url.Values {
 // ExplainBy lets people ask where calls go, and why.
 func ExplainBy(e Explainer) Resource {
 	op := Op{ID: "explain", Method: http.MethodGet, Path: "/v1/explain", Tag: "explain", Errors: []int{http.StatusUnprocessableEntity},
-		Summary: "Where would this call go, why, and what would change the answer?",
-		Text:    "Asks the code that decides calls, with the table, configuration and clock it has now. Nothing is counted or charged."}
+		Summary: "Explain how a call would be routed",
+		Text:    "Runs the live routing logic with this edge's current number table, configuration and clock. No call is placed, and nothing counts toward limits or metrics."}
 	return func(a *API) {
 		handle(a, op, func(_ context.Context, in *questionIn) (Explanation, error) {
 			plus := func(s string) string {
@@ -129,12 +129,12 @@ func ExplainBy(e Explainer) Resource {
 		})
 
 		op.ID, op.Method, op.Reads, op.Role, op.MaxBody = "explain-many", http.MethodPost, true, Viewer, 512<<10
-		op.Summary = "The same for up to a thousand calls"
+		op.Summary = "Explain how up to 1,000 calls would be routed"
 		handle(a, op, func(ctx context.Context, in *struct{ Body QuestionList }) (ExplanationList, error) {
 			out := ExplanationList{make([]ExplanationOrProblem, len(in.Body.Calls))}
 			for i, q := range in.Body.Calls {
 				if ctx.Err() != nil {
-					return out, NewProblem(http.StatusServiceUnavailable, "too_slow", "this took too long; ask about fewer calls at once")
+					return out, NewProblem(http.StatusServiceUnavailable, "too_slow", "the request timed out; send fewer calls per request")
 				}
 				x, err := e.Explain(q)
 				if err != nil {

@@ -20,23 +20,23 @@ type Fleet interface {
 
 // FleetEdge is one edge by its last heartbeat.
 type FleetEdge struct {
-	Edge       string      `json:"edge" doc:"Identity: edge.id and a nonce." example:"edge-1~7k2m"`
-	Self       bool        `json:"self,omitempty" doc:"The one that answers."`
-	Member     bool        `json:"member" doc:"Of the committed revision."`
-	Off        bool        `json:"off,omitempty" doc:"Declared off."`
+	Edge       string      `json:"edge" doc:"The edge's identity: its edge.id plus a random suffix." example:"edge-1~7k2m"`
+	Self       bool        `json:"self,omitempty" doc:"True for the edge that handled this request."`
+	Member     bool        `json:"member" doc:"Whether the edge is a member of the committed revision."`
+	Off        bool        `json:"off,omitempty" doc:"Whether the edge has been declared permanently offline."`
 	Ready      bool        `json:"ready"`
-	Because    string      `json:"because,omitempty" doc:"Why it is not."`
+	Because    string      `json:"because,omitempty" doc:"Why the edge is not ready."`
 	Heartbeat  *time.Time  `json:"heartbeat,omitempty"`
-	Admin      string      `json:"admin,omitempty" doc:"Where its admin API listens." example:"127.0.0.1:8080"`
+	Admin      string      `json:"admin,omitempty" doc:"The address of the edge's admin API." example:"127.0.0.1:8080"`
 	ClockError float64     `json:"clock_error_seconds"`
 	TableAge   float64     `json:"table_age_seconds"`
-	Committed  uint64      `json:"committed" doc:"Number of the revision it goes by."`
-	Prepared   uint64      `json:"prepared,omitempty" doc:"Number of one whose outcome it does not know."`
-	Acked      *bool       `json:"acknowledged,omitempty" doc:"The pending revision."`
+	Committed  uint64      `json:"committed" doc:"The number of the revision that the edge is using."`
+	Prepared   uint64      `json:"prepared,omitempty" doc:"The number of a revision that the edge has prepared but not yet seen committed or aborted."`
+	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending revision."`
 	Dialogs    int         `json:"dialogs"`
 	Held       int         `json:"held"`
-	Calls      []SideCalls `json:"calls,omitempty" doc:"What became of them on each side, within the last minute."`
-	Legacy     float64     `json:"legacy_per_second" doc:"Calls carried to that side, lately."`
+	Calls      []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`
+	Legacy     float64     `json:"legacy_per_second" doc:"The recent rate of calls routed to the legacy side."`
 	SpeakOps   float64     `json:"speakops_per_second"`
 	Refused    float64     `json:"refused_per_second"`
 }
@@ -45,21 +45,21 @@ type FleetEdge struct {
 type SideCalls struct {
 	Side     string `json:"routing_authority" enum:"legacy,speakops"`
 	Answered int    `json:"answered"`
-	Busy     int    `json:"busy" doc:"Reached, and not answered: busy, declined, no answer, or given up while it rang."`
+	Busy     int    `json:"busy" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int    `json:"failed"`
-	Dark     string `json:"dark,omitempty" doc:"Why no call gets through there; left out while one does."`
+	Dark     string `json:"dark,omitempty" doc:"Why calls to this side are failing. Omitted while calls succeed."`
 }
 
 // Chain is where the store's chain of revisions stands.
 type Chain struct {
-	Recovered  bool         `json:"recovered" doc:"Without it nothing is decided."`
-	Empty      bool         `json:"empty,omitempty" doc:"No chain has begun; where there never was one, store init begins it."`
+	Recovered  bool         `json:"recovered" doc:"Whether recovery is complete. No changes can be committed until it is."`
+	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init."`
 	Generation string       `json:"generation,omitempty"`
-	Now        time.Time    `json:"now" doc:"Store time."`
+	Now        time.Time    `json:"now" doc:"The current Redis time."`
 	Committed  *RevisionRef `json:"committed,omitempty"`
 	Pending    *Pending     `json:"pending,omitempty"`
 	Replicas   int          `json:"replicas"`
-	Blocked    []string     `json:"blocked,omitempty" doc:"What a recovery waits for, and what to do."`
+	Blocked    []string     `json:"blocked,omitempty" doc:"Problems that block recovery, and how to fix them."`
 }
 
 // FleetList is every edge that has shown itself.
@@ -71,14 +71,14 @@ type FleetList struct {
 // DeclaringOff is a person's word about an edge.
 type DeclaringOff struct {
 	Reason  string    `json:"reason" minLength:"1" maxLength:"256"`
-	Stopped time.Time `json:"stopped,omitzero" doc:"It takes no calls since then; left out when nobody knows."`
-	Confirm string    `json:"confirm" doc:"The edge's name again: a running edge that is declared off carries calls to the wrong side."`
+	Stopped time.Time `json:"stopped,omitzero" doc:"When the edge stopped handling calls. Omit if unknown."`
+	Confirm string    `json:"confirm" doc:"The edge's identity, repeated to confirm. An edge that is declared off while still running can route calls to the wrong side."`
 }
 
 // Starting is a person's word about a store.
 type Starting struct {
 	Reason  string `json:"reason" minLength:"1" maxLength:"256"`
-	Confirm bool   `json:"confirm" doc:"True: there is no chain anywhere that this store should have."`
+	Confirm bool   `json:"confirm" doc:"Set to true to confirm that there is no existing chain that should be restored to this Redis."`
 }
 
 // DeclaredOff says that the word was taken.
@@ -100,27 +100,27 @@ type EdgePath struct {
 // FleetOf shows the fleet.
 func FleetOf(f Fleet) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-edges", Path: "/v1/edges", Tag: "fleet", Errors: []int{503}, Summary: "Every edge of the fleet, by its last heartbeat"},
+		listOf(a, Op{ID: "list-edges", Path: "/v1/edges", Tag: "fleet", Errors: []int{503}, Summary: "List the edges in the fleet, as of their last heartbeat"},
 			func(ctx context.Context) ([]FleetEdge, error) { return f.Edges(ctx) },
 			func(x *FleetEdge) string { return x.Edge },
 			func(page []FleetEdge, p Paging) FleetList { return FleetList{page, p} })
-		handle(a, Op{ID: "get-chain", Method: http.MethodGet, Path: "/v1/chain", Tag: "fleet", Errors: []int{503}, Summary: "Where the chain of revisions stands"},
+		handle(a, Op{ID: "get-chain", Method: http.MethodGet, Path: "/v1/chain", Tag: "fleet", Errors: []int{503}, Summary: "Get the status of the revision chain"},
 			func(ctx context.Context, _ *struct{}) (Chain, error) { return f.Chain(ctx) })
 		handle(a, Op{ID: "declare-off", Method: http.MethodPost, Path: "/v1/edges/{edge}/declare-off", Tag: "fleet", Errors: []int{404, 409, 422, 503},
-			Summary: "Declare that an edge is stopped for good",
-			Text:    "A missing edge blocks arming, cancelling and rolling back, because it might still carry calls. This says that it does not. It is never taken back; the edge comes back as another."},
+			Summary: "Declare an edge permanently offline",
+			Text:    "An unreachable edge blocks arming, canceling and rolling back because it might still be handling calls. Use this operation to confirm that it has stopped. This cannot be undone: if the edge returns, it joins with a new identity."},
 			func(ctx context.Context, in *declareOffIn) (DeclaredOff, error) {
 				if in.Body.Confirm != in.Edge {
-					return DeclaredOff{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm: write %.80q once more, if that edge is really stopped", in.Edge)
+					return DeclaredOff{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "the request is not confirmed; make sure that the edge has stopped, then set confirm to %.80q", in.Edge)
 				}
 				err := f.DeclareOff(ctx, Asker(ctx), in.Edge, in.Body)
 				return DeclaredOff{in.Edge, err == nil}, err
 			})
 		handle(a, Op{ID: "init-chain", Method: http.MethodPost, Path: "/v1/chain/init", Tag: "fleet", Errors: []int{409, 422, 503},
-			Summary: "Begin a chain on a store that never had one"},
+			Summary: "Initialize the revision chain in a new Redis"},
 			func(ctx context.Context, in *struct{ Body Starting }) (Chain, error) {
 				if !in.Body.Confirm {
-					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true: a second chain beside a lost one lets edges disagree")
+					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true; initialize only a new deployment, because initializing Redis after data loss can make edges route differently")
 				}
 				return f.InitChain(ctx, Asker(ctx), in.Body.Reason)
 			})

@@ -13,13 +13,13 @@ type Gateway struct {
 	Gateway   string     `json:"gateway" example:"lg1"`
 	Route     string     `json:"route" example:"legacy-main"`
 	URI       string     `json:"uri"`
-	Addresses []string   `json:"addresses,omitempty" doc:"Where the name leads now."`
+	Addresses []string   `json:"addresses,omitempty" doc:"The addresses that the host name currently resolves to."`
 	State     string     `json:"state" enum:"up,dark,unknown"`
-	Because   string     `json:"because,omitempty" doc:"What made it so: probe, calls, ..."`
+	Because   string     `json:"because,omitempty" doc:"The cause of the current state, such as probe or calls."`
 	Detail    string     `json:"detail,omitempty"`
 	Since     *time.Time `json:"since,omitempty"`
-	Priority  int        `json:"priority" doc:"Lower is tried first."`
-	Weight    int        `json:"weight" doc:"Share among equal priorities."`
+	Priority  int        `json:"priority" doc:"Gateways with lower values are tried first."`
+	Weight    int        `json:"weight" doc:"The gateway's share of calls among gateways with the same priority."`
 }
 
 // GatewayList is every gateway; an object, so that it can grow a second field.
@@ -31,7 +31,7 @@ type GatewayList struct {
 // GatewaysOf shows gateways and their health.
 func GatewaysOf(l GatewayLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-gateways", Path: "/v1/gateways", Tag: "gateways", Summary: "Every gateway and its health"},
+		listOf(a, Op{ID: "list-gateways", Path: "/v1/gateways", Tag: "gateways", Summary: "List gateways and their health"},
 			func(context.Context) ([]Gateway, error) { return l.Gateways(), nil },
 			func(x *Gateway) string { return x.Route + "/" + x.Gateway },
 			func(page []Gateway, p Paging) GatewayList { return GatewayList{page, p} })

@@ -14,15 +14,15 @@ type Health interface{ Health() Report }
 // Report is the state of readiness. Reasons make an edge not ready; what is in
 // Degraded is worth knowing and stops no call.
 type Report struct {
-	Reasons  []Reason `json:"reasons,omitempty" doc:"Why it should get no calls now."`
-	Degraded []Reason `json:"degraded,omitempty" doc:"What is not as it should be, and stops no call."`
+	Reasons  []Reason `json:"reasons,omitempty" doc:"Why the edge is not ready for calls."`
+	Degraded []Reason `json:"degraded,omitempty" doc:"Problems that do not prevent the edge from handling calls."`
 }
 
 // Reason is one stable word (table_not_loaded, listeners_down, draining,
 // table_stale, ...) and a sentence for people.
 type Reason struct {
 	Because string `json:"because" example:"table_age"`
-	Detail  string `json:"detail,omitempty" doc:"For those who may look, since it may name hosts; for anybody where it names none."`
+	Detail  string `json:"detail,omitempty" doc:"A human-readable explanation. Details that may include host names require the viewer role."`
 	Open    bool   `json:"-"` // Detail names no host
 }
 
@@ -41,11 +41,11 @@ func healthOf(h Health) Resource {
 	return func(a *API) {
 		// A supervisor that restarted the process for a lack of Redis would only drop
 		// its calls, so this says that it lives and nothing more.
-		show(a, Op{ID: "get-healthz", Path: "/healthz", Tag: "health", Anyone: true, Summary: "Does the process live?"},
+		show(a, Op{ID: "get-healthz", Path: "/healthz", Tag: "health", Anyone: true, Summary: "Check whether the process is alive"},
 			func() Alive { return Alive{true} })
 
 		op := a.operation(Op{ID: "get-readyz", Method: http.MethodGet, Path: "/readyz", Tag: "health", Anyone: true,
-			Summary: "Should this edge get calls? 503 and the reasons when not"})
+			Summary: "Check whether the edge is ready for calls; returns 503 with reasons if it is not"})
 		op.Responses = map[string]*huma.Response{"503": {Description: "Not ready", Content: map[string]*huma.MediaType{
 			"application/json": {Schema: &huma.Schema{Ref: "#/components/schemas/Readiness"}}}}}
 		huma.Register(a.huma, op, func(ctx context.Context, in *whoAsks) (*readyAnswer, error) {

@@ -25,8 +25,8 @@ const idempotencyHeader = "Idempotency-Key"
 
 var idempotencyParameter = &huma.Param{
 	Name: idempotencyHeader, In: "header",
-	Description: "Names this change and no other. The same request under the same key is carried out once and gets the first answer again, " +
-		"for a day or until the edge restarts; another request under it is refused with 422.",
+	Description: "A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. " +
+		"Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.",
 	Schema: &huma.Schema{Type: "string", MaxLength: new(maxKey)},
 }
 
@@ -67,7 +67,7 @@ func (s *Server) once(actor string, handle func(http.ResponseWriter, *http.Reque
 		return handle(w, r)
 	}
 	if len(key) > maxKey {
-		return NewProblem(http.StatusBadRequest, "bad_request", "the %s is longer than %d bytes; a ULID is long enough", idempotencyHeader, maxKey)
+		return NewProblem(http.StatusBadRequest, "bad_request", "the %s header is longer than %d bytes; use a shorter key, such as a ULID", idempotencyHeader, maxKey)
 	}
 	id := actor + "/" + key
 	mine, first, err := s.answers.enter(id, printOf(r))
@@ -127,9 +127,9 @@ func (a *answers) enter(id string, print [sha256.Size]byte) (mine, first *answer
 	}
 	switch was := e.Value.(*answer); {
 	case was.print != print:
-		return nil, nil, NewProblem(http.StatusUnprocessableEntity, "key_used", "this %s was used for another request; use a new key for a new change", idempotencyHeader)
+		return nil, nil, NewProblem(http.StatusUnprocessableEntity, "key_used", "this %s was already used for a different request; use a new key for each change", idempotencyHeader)
 	case was.code == 0:
-		return nil, nil, NewProblem(http.StatusConflict, "in_progress", "the first request under this %s is still in progress; ask again", idempotencyHeader).RetryAfter(time.Second)
+		return nil, nil, NewProblem(http.StatusConflict, "in_progress", "an earlier request with this %s is still in progress; try again shortly", idempotencyHeader).RetryAfter(time.Second)
 	default:
 		return nil, was, nil
 	}

@@ -75,7 +75,7 @@ func (i Inside) Stopping() <-chan struct{} { return i.server.stopping }
 func (i Inside) Mount(prefix string, h http.Handler) {
 	i.server.mux.HandleFunc(prefix, func(w http.ResponseWriter, r *http.Request) {
 		if wait, ok := i.server.rates.spend(ofHost + hostname(r.RemoteAddr)); !ok {
-			i.server.refuse(w.(*begun), r, NewProblem(http.StatusTooManyRequests, "too_many_requests", "this host asks too often; wait as long as Retry-After says").RetryAfter(wait))
+			i.server.refuse(w.(*begun), r, NewProblem(http.StatusTooManyRequests, "too_many_requests", "too many requests from this host; retry after the delay in the Retry-After header").RetryAfter(wait))
 			return
 		}
 		r.Body = http.MaxBytesReader(w, r.Body, maxPlan) // h may accept spreadsheets
@@ -114,7 +114,7 @@ func (a insider) RoundTrip(r *http.Request) (answer *http.Response, err error) {
 	w := &kept{header: http.Header{}, code: http.StatusOK}
 	defer func() {
 		if x := recover(); x == http.ErrAbortHandler {
-			answer, err = nil, errors.New("the answer was cut off")
+			answer, err = nil, errors.New("the response was interrupted")
 		} else if x != nil {
 			panic(x)
 		}

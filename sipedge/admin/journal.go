@@ -15,14 +15,14 @@ type Journal interface {
 
 // JournalEntry is one step.
 type JournalEntry struct {
-	ID       string         `json:"id" doc:"Generation, and a number within it." example:"3-17"`
-	At       time.Time      `json:"at" doc:"Store time."`
+	ID       string         `json:"id" doc:"The generation and the sequence number within that generation." example:"3-17"`
+	At       time.Time      `json:"at" doc:"The Redis time of the entry."`
 	Kind     string         `json:"kind" example:"committed"`
 	Who      string         `json:"who,omitempty"`
 	Cutover  string         `json:"cutover,omitempty"`
 	Order    string         `json:"order,omitempty"`
-	Fields   []JournalField `json:"fields" nullable:"false" doc:"In the order that the hash covers."`
-	Previous string         `json:"previous" doc:"Hash of the entry before."`
+	Fields   []JournalField `json:"fields" nullable:"false" doc:"The entry's fields, in the order in which they are hashed."`
+	Previous string         `json:"previous" doc:"The hash of the previous entry."`
 	Hash     string         `json:"hash"`
 }
 
@@ -35,34 +35,34 @@ type JournalField struct {
 // JournalPage is a part of the journal, the oldest first.
 type JournalPage struct {
 	Entries []JournalEntry `json:"entries" nullable:"false"`
-	Next    string         `json:"next,omitempty" doc:"There may be more: ask for those after this one."`
+	Next    string         `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page, which may be empty."`
 }
 
 // JournalVerdict is what became of checking every hash.
 type JournalVerdict struct {
-	Whole       bool     `json:"whole" doc:"From the first entry there ever was, and nothing broken."`
+	Whole       bool     `json:"whole" doc:"True if the journal is complete from its first entry and every hash is valid."`
 	Count       int      `json:"count"`
 	Generations int      `json:"generations"`
 	First       string   `json:"first,omitempty"`
 	Head        string   `json:"head,omitempty"`
 	HeadHash    string   `json:"head_hash,omitempty"`
-	Breaks      []string `json:"breaks" nullable:"false" doc:"Where it is not what was written."`
-	Lost        []string `json:"lost" nullable:"false" doc:"What failovers lost and edges had seen."`
+	Breaks      []string `json:"breaks" nullable:"false" doc:"Places where the journal was altered or entries are missing."`
+	Lost        []string `json:"lost" nullable:"false" doc:"Entries that edges had seen but that were lost in a Redis failover."`
 }
 
 type journalIn struct {
-	Filter []string `query:"filter,explode" maxItems:"16" doc:"As for other lists. A filtered page can be short or empty although next is set."`
-	After  string   `query:"after" maxLength:"64" doc:"Start after this entry. -N starts N entries before the end, for N up to 10,000."`
+	Filter []string `query:"filter,explode" maxItems:"16" doc:"Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set."`
+	After  string   `query:"after" maxLength:"64" doc:"Start after this entry ID. Use -N to get the last N entries, up to 10,000."`
 	Limit  int      `query:"limit" minimum:"1" maximum:"1000" default:"100"`
 }
 
 // JournalOf shows the journal.
 func JournalOf(j Journal) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-journal", Method: http.MethodGet, Path: "/v1/journal", Tag: "journal", Errors: []int{422, 503}, Summary: "Every step of every cutover, who took it and when"},
+		handle(a, Op{ID: "list-journal", Method: http.MethodGet, Path: "/v1/journal", Tag: "journal", Errors: []int{422, 503}, Summary: "List journal entries"},
 			func(ctx context.Context, in *journalIn) (JournalPage, error) { return journalPage(ctx, j, in) })
 		handle(a, Op{ID: "verify-journal", Method: http.MethodGet, Path: "/v1/journal/verify", Tag: "journal", Errors: []int{503}, Within: time.Minute,
-			Summary: "Check every hash of the journal"},
+			Summary: "Verify the integrity of the journal"},
 			func(ctx context.Context, _ *struct{}) (JournalVerdict, error) {
 				v, err := j.Verify(ctx)
 				v.Breaks, v.Lost = some(v.Breaks), some(v.Lost)

@@ -13,23 +13,23 @@ type LimitLister interface{ Limits() LimitList }
 // Limit is how close one trunk is to its limits on this edge.
 type Limit struct {
 	Trunk           string  `json:"trunk" example:"twilio-us"`
-	CPS             float64 `json:"cps,omitempty" doc:"Calls per second as configured, over all edges where shared; absent for no limit."`
-	Concurrent      int     `json:"concurrent,omitempty" doc:"Calls at once as configured; absent for no limit."`
-	Shared          bool    `json:"shared" doc:"A share is in force here, lent by the store."`
-	ShareCPS        float64 `json:"share_cps,omitempty" doc:"Calls per second this edge may let in now."`
-	ShareConcurrent int     `json:"share_concurrent" doc:"Calls at once this edge may let in now; 0 where there is no limit or no share."`
-	Up              int     `json:"up" doc:"Calls that hold a place here."`
-	Asked           uint64  `json:"asked" doc:"Calls that asked for a place since the start."`
-	OverRate        uint64  `json:"over_rate" doc:"Of these, refused for cps."`
-	OverConcurrent  uint64  `json:"over_concurrent" doc:"Of these, refused for concurrent."`
+	CPS             float64 `json:"cps,omitempty" doc:"The configured calls-per-second limit, across all edges if limits are shared. Omitted if unlimited."`
+	Concurrent      int     `json:"concurrent,omitempty" doc:"The configured concurrent call limit. Omitted if unlimited."`
+	Shared          bool    `json:"shared" doc:"Whether this edge is using a share of the fleet-wide limit, leased from Redis."`
+	ShareCPS        float64 `json:"share_cps,omitempty" doc:"The calls per second that this edge may currently admit."`
+	ShareConcurrent int     `json:"share_concurrent" doc:"The concurrent calls that this edge may currently admit, or 0 if there is no limit or no share."`
+	Up              int     `json:"up" doc:"Active calls that count toward the limit on this edge."`
+	Asked           uint64  `json:"asked" doc:"Call attempts since the edge started."`
+	OverRate        uint64  `json:"over_rate" doc:"Attempts rejected by the cps limit."`
+	OverConcurrent  uint64  `json:"over_concurrent" doc:"Attempts rejected by the concurrent limit."`
 }
 
 // LimitList is every trunk's limits, and how loaded the edge as a whole is.
 type LimitList struct {
 	Limits     []Limit `json:"limits" nullable:"false"`
-	InFlight   int     `json:"in_flight" doc:"INVITEs without a final answer."`
-	MaxFlight  int     `json:"max_inflight" doc:"So many are let in at once."`
-	Shed       float64 `json:"shed" doc:"Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1."`
+	InFlight   int     `json:"in_flight" doc:"INVITEs that are waiting for a final response."`
+	MaxFlight  int     `json:"max_inflight" doc:"The maximum number of INVITEs in progress."`
+	Shed       float64 `json:"shed" doc:"The fraction of new calls, from 0 to 1, being rejected on the most overloaded listener or connection."`
 	Dialogs    int     `json:"dialogs"`
 	MaxDialogs int     `json:"max_dialogs"`
 	Paging
@@ -38,7 +38,7 @@ type LimitList struct {
 // LimitsOf shows limits, shares and load.
 func LimitsOf(l LimitLister) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-limits", Method: http.MethodGet, Errors: []int{422}, Path: "/v1/limits", Tag: "limits", Summary: "Every trunk's limits, the share in force here, and the load of the edge"},
+		handle(a, Op{ID: "list-limits", Method: http.MethodGet, Errors: []int{422}, Path: "/v1/limits", Tag: "limits", Summary: "List trunk limits, this edge's share of them, and its load"},
 			func(_ context.Context, q *ListQuery) (all LimitList, err error) {
 				all = l.Limits()
 				all.Limits, all.Paging, err = selectPage(all.Limits, q, func(x *Limit) string { return x.Trunk })
@@ -53,12 +53,12 @@ type OffenderLister interface{ WorstOffenders() []Offender }
 // Offender is one unknown source; IPv6 ones are counted by their /64.
 type Offender struct {
 	Source  string    `json:"source" example:"198.51.100.7"`
-	Count   uint64    `json:"count" doc:"Messages and connections."`
-	Scans   uint64    `json:"scans" doc:"Of these, of programs known to scan."`
+	Count   uint64    `json:"count" doc:"The number of messages and connections received."`
+	Scans   uint64    `json:"scans" doc:"How many of them came from known SIP scanners."`
 	First   time.Time `json:"first"`
 	Last    time.Time `json:"last"`
-	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The shipped profile that fits what it sent: generic where no carrier is known by it. Absent for one that has not tried to call."`
-	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"What to add to trunks: in the configuration if this source is a carrier of yours."`
+	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call."`
+	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"The entry to add under trunks in the configuration if this source is one of your carriers."`
 }
 
 // OffenderList is the worst of them.
@@ -89,7 +89,7 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "The hundred unknown sources that have sent most, and the last that tried to call; all they got is silence"},
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources and the latest to attempt a call; the edge ignores their traffic"},
 			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
 			func(x *Offender) string { return x.Source },
 			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })

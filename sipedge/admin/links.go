@@ -19,9 +19,9 @@ type LinkKeeper interface {
 type ViewLink struct {
 	ID      string    `json:"id" example:"K7QX2M"`
 	Cutover string    `json:"cutover"`
-	By      string    `json:"by" doc:"Who made it."`
+	By      string    `json:"by" doc:"The operator who created the link."`
 	Until   time.Time `json:"until"`
-	Secret  string    `json:"secret,omitempty" doc:"Only in the answer that makes it: the link is /console/look/SECRET on any edge."`
+	Secret  string    `json:"secret,omitempty" doc:"Returned only when the link is created. The link is /console/look/SECRET on any edge."`
 
 	Hash string `json:"-"` // of the secret
 }
@@ -49,12 +49,12 @@ type linkPath struct {
 // LinksBy makes and withdraws links by which people look at a cutover.
 func LinksBy(k LinkKeeper) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-links", Path: "/v1/links", Tag: "links", Errors: []int{503}, Summary: "Links by which people look at one cutover without a token"},
+		listOf(a, Op{ID: "list-links", Path: "/v1/links", Tag: "links", Errors: []int{503}, Summary: "List view-only cutover links"},
 			func(ctx context.Context) ([]ViewLink, error) { return k.Links(ctx) },
 			func(x *ViewLink) string { return x.ID },
 			func(page []ViewLink, p Paging) ViewLinkList { return ViewLinkList{page, p} })
 		handle(a, Op{ID: "make-link", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/links", Tag: "links", Errors: []int{503}, Code: http.StatusCreated,
-			Summary: "Make a link by which people look at this cutover without a token, for at most 12 hours"},
+			Summary: "Create a link for viewing a cutover without a token, valid for up to 12 hours"},
 			func(ctx context.Context, in *changing[MakingLink]) (ViewLink, error) {
 				secret := NewToken()
 				l := ViewLink{ID: secret[len(secret)-6:], Cutover: in.Cutover, By: Actor(ctx), Until: time.Now().Add(time.Duration(in.Body.Hours) * time.Hour).UTC().Truncate(time.Second)}
@@ -62,7 +62,7 @@ func LinksBy(k LinkKeeper) Resource {
 				l.Secret = secret
 				return l, err
 			})
-		handle(a, Op{ID: "withdraw-link", Method: http.MethodDelete, Path: "/v1/links/{id}", Tag: "links", Errors: []int{503}, Summary: "Withdraw a link; what is not there is no error"},
+		handle(a, Op{ID: "withdraw-link", Method: http.MethodDelete, Path: "/v1/links/{id}", Tag: "links", Errors: []int{503}, Summary: "Revoke a link; succeeds even if the link does not exist"},
 			func(ctx context.Context, in *linkPath) (WithdrawnLink, error) {
 				return WithdrawnLink{in.ID}, k.WithdrawLink(ctx, in.ID)
 			})

@@ -12,14 +12,14 @@ import (
 
 // Selection filters a list and positions a page in it.
 type Selection struct {
-	Filter []string `query:"filter,explode" maxItems:"16" doc:"Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."`
-	After  string   `query:"after" maxLength:"1024" doc:"The value of next in the previous page."`
+	Filter []string `query:"filter,explode" maxItems:"16" doc:"Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."`
+	After  string   `query:"after" maxLength:"1024" doc:"The next value from the previous page."`
 }
 
 // ListQuery selects part of a list. The zero value selects all of it.
 type ListQuery struct {
 	Selection
-	Limit int `query:"limit" minimum:"0" doc:"Page size. With limit or after, items are sorted by ID; without a limit, all are returned."`
+	Limit int `query:"limit" minimum:"0" doc:"The page size. Default: all items. If limit or after is set, items are sorted by ID."`
 }
 
 // Values returns q as query parameters.
@@ -40,8 +40,8 @@ func (q ListQuery) Values() url.Values {
 // Paging is the part of a list response that describes the page. It is empty for a request
 // without limit or after.
 type Paging struct {
-	Next  string `json:"next,omitempty" doc:"Pass this as after to get the next page. Absent on the last page."`
-	Total int    `json:"total,omitempty" doc:"Items that match the filter, on all pages. Only in a paged response."`
+	Next  string `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page. Omitted on the last page."`
+	Total int    `json:"total,omitempty" doc:"The total number of matching items across all pages. Included only in paginated responses."`
 }
 
 // compileFilter returns the predicate for s.Filter.

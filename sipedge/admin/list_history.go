@@ -12,7 +12,7 @@ const historyTimeout = 2 * time.Minute
 // historyQuery selects part of a list that keeps finished items.
 type historyQuery struct {
 	ListQuery
-	Since time.Time `query:"since" doc:"Leave out items that finished before this time. Unlike a filter, this spares the edge reading them."`
+	Since time.Time `query:"since" doc:"Exclude items that finished before this time. This is faster than a filter because excluded items are not read."`
 }
 
 // recentOrders is an OrderDesk that can leave out the orders that finished before a time.

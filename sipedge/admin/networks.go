@@ -13,19 +13,19 @@ type NetworkReader interface {
 
 // CutoverNetworks is who brings calls to the numbers of a cutover, and by which way.
 type CutoverNetworks struct {
-	Networks []Network `json:"networks" nullable:"false" doc:"Those that still come by way of the old provider first."`
+	Networks []Network `json:"networks" nullable:"false" doc:"The originating networks. Those that still route through the losing provider are listed first."`
 	Paging
 }
 
 // Network is the calls of one originating network by one way.
 type Network struct {
-	Network string         `json:"network,omitempty" doc:"Domain of the certificate that signed the calls, else domain or addresses of the asserted identity; left out when the calls do not say. other: all beyond the first few hundred that an edge has seen." example:"example.net"`
-	Way     string         `json:"way" enum:"old_provider,forwarded,native,on_net" doc:"old_provider: the losing provider still answers for the number and sends the call on. on_net: it may never have left the provider that brought it."`
+	Network string         `json:"network,omitempty" doc:"The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. After an edge has seen a few hundred networks, it groups the rest as other." example:"example.net"`
+	Way     string         `json:"way" enum:"old_provider,forwarded,native,on_net" doc:"How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may never have left the provider that delivered it."`
 	Trunk   string         `json:"trunk"`
 	Calls   int            `json:"calls"`
 	First   time.Time      `json:"first"`
 	Last    time.Time      `json:"last"`
-	Latest  []CallByTheWay `json:"latest" nullable:"false" doc:"The last calls, the latest first."`
+	Latest  []CallByTheWay `json:"latest" nullable:"false" doc:"The most recent calls, newest first."`
 }
 
 // CallByTheWay is one call, as another carrier can look it up.
@@ -47,12 +47,12 @@ type networksIn struct {
 func NetworksOf(r NetworkReader) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-cutover-networks", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/networks", Tag: "cutovers", Errors: []int{422, 503},
-			Summary: "By which networks calls to its numbers come, and who still comes by way of the old provider",
-			Text:    "Of all edges, from the arming on, for 90 days."},
+			Summary: "List the networks that call a cutover's numbers, including those that still route through the losing provider",
+			Text:    "Covers all edges. Data is collected from the time the cutover is armed and kept for 90 days."},
 			func(ctx context.Context, in *networksIn) (CutoverNetworks, error) {
 				n, err := r.CutoverNetworks(ctx, in.Cutover)
 				if err != nil {
-					return n, NewProblem(http.StatusServiceUnavailable, "store_away", "the store does not answer: %s", err)
+					return n, NewProblem(http.StatusServiceUnavailable, "store_away", "Redis is not responding: %s", err)
 				}
 				n.Networks, n.Paging, err = selectPage(n.Networks, &in.ListQuery, func(x *Network) string { return x.Way + "/" + x.Trunk + "/" + x.Network })
 				for i := range n.Networks {

@@ -19,7 +19,7 @@ type Remark struct {
 func NotesBy(t NoteTaker) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "note-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/notes", Tag: "cutovers", Errors: []int{404, 503},
-			Summary: "Write a note into the journal, with one's name"},
+			Summary: "Add a note about a cutover to the journal"},
 			func(ctx context.Context, in *changing[Remark]) (JournalEntry, error) {
 				e, err := t.Note(ctx, Asker(ctx), in.Cutover, in.Body)
 				e.Fields = some(e.Fields)

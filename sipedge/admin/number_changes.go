@@ -23,14 +23,14 @@ type HistoryRestorer interface {
 type RecordChange struct {
 	At         time.Time     `json:"at"`
 	Revision   uint64        `json:"revision"`
-	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"unrecorded: an earlier release wrote it, or its entry is no longer kept."`
-	Who        string        `json:"who,omitempty" doc:"The name of a token, or user@host for sipedge numbers."`
-	Via        string        `json:"via,omitempty" doc:"api, console, cli, import, reconcile, reapply, restore, order or settling."`
-	Source     string        `json:"source,omitempty" doc:"The file or cutover."`
+	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. unrecorded means that an earlier release made the change or that its history entry has expired."`
+	Who        string        `json:"who,omitempty" doc:"The token name, or user@host for changes made with sipedge numbers."`
+	Via        string        `json:"via,omitempty" doc:"How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."`
+	Source     string        `json:"source,omitempty" doc:"The file or cutover that the change came from."`
 	Reason     string        `json:"reason,omitempty"`
 	ApprovedBy string        `json:"approved_by,omitempty"`
 	Fields     []FieldChange `json:"fields" nullable:"false"`
-	Text       string        `json:"text" doc:"A summary in one line."`
+	Text       string        `json:"text" doc:"A one-line summary."`
 }
 
 // FieldChange is the old and new value of a field. An empty value is an unset field.
@@ -42,7 +42,7 @@ type FieldChange struct {
 
 // RecordChanges is the history of a number's record.
 type RecordChanges struct {
-	Changes []RecordChange `json:"changes" nullable:"false" doc:"Oldest first."`
+	Changes []RecordChange `json:"changes" nullable:"false" doc:"The changes, oldest first."`
 }
 
 // RestoringHistory is a page of history from a backup.
@@ -59,7 +59,7 @@ type RestoredHistory struct {
 func NumberChangesIn(r NumberChangeReader, writer HistoryRestorer) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-number-changes", Method: http.MethodGet, Path: "/v1/numbers/{number}/changes", Tag: "numbers", Errors: []int{422, 503},
-			Summary: "Show who changed a number's record, when, how and why"},
+			Summary: "Get the change history of a number record"},
 			func(ctx context.Context, in *NumberPath) (RecordChanges, error) {
 				n, err := parseNumber(in.Number)
 				if err != nil {
@@ -73,7 +73,7 @@ func NumberChangesIn(r NumberChangeReader, writer HistoryRestorer) Resource {
 				return out, storeProblem(err, false)
 			})
 		handle(a, Op{ID: "restore-history", Method: http.MethodPost, Path: "/v1/restore/history", Tag: "backup", Errors: []int{422, 503}, MaxBody: maxRestore, Within: restoreWithin,
-			Summary: "Restore the history of number records; only entries older than those in Redis are added"},
+			Summary: "Restore number record history; only entries older than those in Redis are added"},
 			func(ctx context.Context, in *struct{ Body RestoringHistory }) (RestoredHistory, error) {
 				if writer == nil {
 					return RestoredHistory{}, notAWriter()

@@ -13,14 +13,14 @@ type NumberHistorian interface {
 // NumberHistory is the orders that a number is or was in, and what happened to them.
 type NumberHistory struct {
 	Orders  []Order        `json:"orders" nullable:"false"`
-	Entries []JournalEntry `json:"entries" nullable:"false" doc:"Of the journal, about these orders and their cutovers; the oldest first, at most a thousand."`
+	Entries []JournalEntry `json:"entries" nullable:"false" doc:"Up to 1,000 journal entries for these orders and their cutovers, oldest first."`
 }
 
 // NumberHistoryOf shows what has happened to a number.
 func NumberHistoryOf(h NumberHistorian) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-number-history", Method: http.MethodGet, Path: "/v1/numbers/{number}/history", Tag: "numbers", Errors: []int{422, 503},
-			Summary: "The orders that a number is or was in, and every step of them"},
+			Summary: "Get a number's current and past port orders and their journal entries"},
 			func(ctx context.Context, in *NumberPath) (NumberHistory, error) {
 				n, err := parseNumber(in.Number)
 				if err != nil {

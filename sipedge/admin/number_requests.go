@@ -29,7 +29,7 @@ type NumberRequest struct {
 	Fields       map[string]string `json:"fields"`
 	Reason       string            `json:"reason,omitempty"`
 	By           string            `json:"by"`
-	Revision     uint64            `json:"revision" doc:"Of the record when the change was requested; 0 if there was none. A later write voids the request."`
+	Revision     uint64            `json:"revision" doc:"The record's revision when the change was requested, or 0 if the record did not exist. Any later change to the record invalidates the request."`
 	Expires      time.Time         `json:"expires"`
 }
 
@@ -49,7 +49,7 @@ type NumberRequestList struct {
 
 // RequestingChange asks a second person to approve a change.
 type RequestingChange struct {
-	Fields map[string]string `json:"fields" doc:"As for set-number."`
+	Fields map[string]string `json:"fields" doc:"The fields to set, in the same format as for set-number."`
 	Reason string            `json:"reason,omitempty" maxLength:"256"`
 }
 
@@ -74,16 +74,16 @@ func NumberRequestsIn(requests NumberRequestStore, store NumberStore) Resource {
 	s := &numberRequests{numbers{store: store}, requests}
 	const path = "/v1/numbers/{number}/request"
 	return func(a *API) {
-		listOf(a, Op{ID: "list-number-requests", Path: "/v1/number-requests", Tag: "numbers", Errors: []int{503}, Summary: "List changes to number records that wait for approval"},
+		listOf(a, Op{ID: "list-number-requests", Path: "/v1/number-requests", Tag: "numbers", Errors: []int{503}, Summary: "List number record changes awaiting approval"},
 			func(ctx context.Context) ([]NumberRequest, error) { return requests.List(ctx) },
 			func(r *NumberRequest) string { return r.PublicNumber },
 			func(page []NumberRequest, p Paging) NumberRequestList { return NumberRequestList{page, p} })
 		handle(a, Op{ID: "request-number-change", Method: http.MethodPost, Path: path, Tag: "numbers", Errors: []int{409, 422, 503},
-			Summary: "Request a change that set-number refuses with approval_required"}, s.request)
+			Summary: "Request approval for a change that set-number rejected with approval_required"}, s.request)
 		handle(a, Op{ID: "approve-number-change", Method: http.MethodPost, Path: path + "/approve", Tag: "numbers", Role: Approver, Errors: []int{404, 409, 412, 422, 503},
-			Summary: "Approve and apply a change that another person has requested"}, s.approve)
+			Summary: "Approve and apply a change requested by another operator"}, s.approve)
 		handle(a, Op{ID: "withdraw-number-change", Method: http.MethodDelete, Path: path, Tag: "numbers", Errors: []int{404, 503},
-			Summary: "Withdraw or decline a request"},
+			Summary: "Withdraw or decline a change request"},
 			func(ctx context.Context, in *NumberPath) (NumberRequest, error) {
 				return requests.Withdraw(ctx, Asker(ctx), in.Number)
 			})

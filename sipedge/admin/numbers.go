@@ -49,7 +49,7 @@ type NumberRecord struct {
 	OverrideUntil          *time.Time `json:"override_until,omitempty"`
 	OverrideReason         string     `json:"override_reason,omitempty"`
 	OverrideAuthor         string     `json:"override_author,omitempty"`
-	Revision               uint64     `json:"revision" doc:"Microseconds of store time; send it as If-Match to write over this one and no other."`
+	Revision               uint64     `json:"revision" doc:"The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed."`
 }
 
 func recordOf(n *routing.Number) NumberRecord {
@@ -78,14 +78,14 @@ func known(word string) string {
 // NumberPage is a part of the table, in order of numbers.
 type NumberPage struct {
 	Numbers []NumberRecord `json:"numbers" nullable:"false"`
-	Next    string         `json:"next,omitempty" doc:"There are more: ask for those after this one."`
+	Next    string         `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page. Omitted on the last page."`
 }
 
 // NumberChange sets fields of a record; those it does not name stay.
 type NumberChange struct {
-	Fields map[string]string `json:"fields" doc:"By the words of a record; an empty value clears. A new number needs routing_authority, which an existing one never changes here: numbers change hands by a cutover." example:"{\"legacy_route\":\"old\"}"`
-	DryRun bool              `json:"dry_run,omitempty" doc:"Say what would be done, and do nothing."`
-	Reason string            `json:"reason,omitempty" maxLength:"256" doc:"For the history and the journal."`
+	Fields map[string]string `json:"fields" doc:"The fields to set, by name. An empty value clears a field. routing_authority is required for a new number and cannot be changed here for an existing one; use a cutover instead." example:"{\"legacy_route\":\"old\"}"`
+	DryRun bool              `json:"dry_run,omitempty" doc:"Preview the change without applying it."`
+	Reason string            `json:"reason,omitempty" maxLength:"256" doc:"The reason to record in the number's history and the journal."`
 }
 
 // NumberOutcome is what a change came to.
@@ -94,30 +94,30 @@ type NumberOutcome struct {
 	Outcome      string `json:"outcome" enum:"created,updated,unchanged,deleted,absent"`
 	DryRun       bool   `json:"dry_run,omitempty"`
 	Revision     uint64 `json:"revision,omitempty"`
-	Warning      string `json:"warning,omitempty" doc:"The record names a route that is unknown or belongs to the other side."`
+	Warning      string `json:"warning,omitempty" doc:"Set if the record refers to a route that does not exist or belongs to the other side."`
 }
 
 // NumberPath is the number that a path names.
 type NumberPath struct {
-	Number string `path:"number" maxLength:"32" doc:"In E.164." example:"+12025550143"`
+	Number string `path:"number" maxLength:"32" doc:"The number in E.164 format." example:"+12025550143"`
 }
 
 type numberQuery struct {
 	NumberPath
-	From string `query:"from" enum:"table,store" default:"table" doc:"What this edge believes, or what the store says."`
+	From string `query:"from" enum:"table,store" default:"table" doc:"Where to read the record: table for this edge's in-memory copy, or store for Redis."`
 }
 
 type numberWrite struct {
 	NumberPath
-	Match string `header:"If-Match" maxLength:"32" doc:"Only over the record of this revision; * is any that is there."`
-	None  string `header:"If-None-Match" enum:"*," doc:"* writes only where there is no record."`
+	Match string `header:"If-Match" maxLength:"32" doc:"Update the record only if it has this revision. Use * to match any existing record."`
+	None  string `header:"If-None-Match" enum:"*," doc:"Use * to create the record only if it does not exist."`
 	Body  NumberChange
 }
 
 type numberDelete struct {
 	NumberPath
-	Match  string `header:"If-Match" maxLength:"32" doc:"Only the record of this revision."`
-	Reason string `query:"reason" maxLength:"256" doc:"For the history and the journal."`
+	Match  string `header:"If-Match" maxLength:"32" doc:"Delete the record only if it has this revision."`
+	Reason string `query:"reason" maxLength:"256" doc:"The reason to record in the number's history and the journal."`
 }
 
 // numbers is the resource.
@@ -133,22 +133,22 @@ func NumbersIn(table NumberTable, store NumberStore) Resource {
 	path := "/v1/numbers/{number}"
 	return func(a *API) {
 		handle(a, Op{ID: "list-numbers", Method: http.MethodGet, Path: "/v1/numbers", Tag: "numbers", Errors: []int{422, 503},
-			Summary: "The numbers of this edge's table, in order, a page at a time"}, s.list)
+			Summary: "List the numbers on this edge in ascending order"}, s.list)
 		handle(a, Op{ID: "get-number", Method: http.MethodGet, Path: path, Tag: "numbers", Errors: []int{404, 422, 503},
-			Summary: "What is believed about a number"}, s.get)
+			Summary: "Get a number record"}, s.get)
 		handle(a, Op{ID: "set-number", Method: http.MethodPatch, Path: path, Tag: "numbers", Errors: []int{409, 412, 422, 503},
-			Summary: "Set fields of a number's record, or make one",
-			Text: "Without If-Match it is written over what was read a moment before; when someone else is faster, nothing is written and the answer is 409. " +
-				"Only an edge with redis.writer writes numbers."}, s.set)
+			Summary: "Create or update a number record",
+			Text: "Without If-Match, the edge reads the current record and updates it. If another client changes the record in between, nothing is written and the response is 409. " +
+				"Requires an edge with redis.writer configured."}, s.set)
 		handle(a, Op{ID: "delete-number", Method: http.MethodDelete, Path: path, Tag: "numbers", Errors: []int{409, 412, 422, 503},
-			Summary: "Delete a number's record; one that is not there is no error"}, s.delete)
+			Summary: "Delete a number record; succeeds even if the record does not exist"}, s.delete)
 	}
 }
 
 func parseNumber(text string) (routing.PublicNumber, error) {
 	n, err := e164.Parse(text)
 	if err != nil {
-		return 0, NewProblem(http.StatusUnprocessableEntity, "not_a_number", "%.40q is %s; write it in E.164, such as +12025550143", text, err)
+		return 0, NewProblem(http.StatusUnprocessableEntity, "not_a_number", "%.40q is %s; use a number such as +12025550143", text, err)
 	}
 	return n, nil
 }
@@ -161,7 +161,7 @@ func (s *numbers) writer() error {
 }
 
 func notAWriter() error {
-	return NewProblem(http.StatusForbidden, "not_a_writer", "this edge has no redis.writer and so neither reads nor writes the store's records; ask an edge that has one, or use `sipedge numbers`")
+	return NewProblem(http.StatusForbidden, "not_a_writer", "this edge cannot read or write number records directly in Redis because redis.writer is not configured; use an edge that has it, or run `sipedge numbers`")
 }
 
 func (s *numbers) get(ctx context.Context, in *numberQuery) (r NumberRecord, err error) {
@@ -179,7 +179,7 @@ func (s *numbers) get(ctx context.Context, in *numberQuery) (r NumberRecord, err
 	case err != nil:
 		return r, storeProblem(err, false)
 	case !ok:
-		return r, NewProblem(http.StatusNotFound, "number_unknown", "there is no record of %s; set one with cutoverctl numbers set, or sipedge numbers import", n)
+		return r, NewProblem(http.StatusNotFound, "number_unknown", "no record found for %s; create one with `cutoverctl numbers set` or `sipedge numbers import`", n)
 	}
 	return recordOf(&got), nil
 }
@@ -192,11 +192,11 @@ func matched(match string, there *routing.Number, ok bool) (feed.Expect, error) 
 	case match == "", match == "*" && ok:
 		return feed.Expect(there.Revision), nil
 	case match == "*":
-		return 0, NewProblem(http.StatusPreconditionFailed, "conflict", "there is no record, and If-Match asks for one")
+		return 0, NewProblem(http.StatusPreconditionFailed, "conflict", "If-Match requires an existing record, but the number has none")
 	}
 	revision, err := strconv.ParseUint(strings.Trim(match, `"`), 10, 63)
 	if err != nil || revision == 0 {
-		return 0, NewProblem(http.StatusUnprocessableEntity, "invalid", "If-Match: %.40q is no revision; send the one that was read", match)
+		return 0, NewProblem(http.StatusUnprocessableEntity, "invalid", "If-Match: %.40q is not a valid revision; use the revision field of the number record", match)
 	}
 	return feed.Expect(revision), nil
 }
@@ -261,19 +261,19 @@ func rowOf(actor string, n routing.PublicNumber, fields map[string]string, was *
 		set = append(set, "routing_authority="+was.RoutingAuthority.String())
 	}
 	if _, given := fields["revision"]; given {
-		return feed.Row{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "fields.revision: a revision is sent as If-Match")
+		return feed.Row{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "fields.revision is read-only; send the revision in the If-Match header")
 	}
 	switch author, given := fields["override_author"]; {
 	case fields["override"] == "":
 	case given && author != actor:
-		return feed.Row{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "fields.override_author: the author of an override is who sets it, %s; leave it out", actor)
+		return feed.Row{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "fields.override_author is set automatically to the current user (%s); omit it", actor)
 	case !given:
 		set = append(set, "override_author="+actor)
 	}
 	row, err := feed.MakeRow(n.String(), set)
 	var all *feed.RowErrors
 	if errors.As(err, &all) {
-		p := NewProblem(http.StatusUnprocessableEntity, "invalid", "the record would not be one; correct what errors lists, nothing was written")
+		p := NewProblem(http.StatusUnprocessableEntity, "invalid", "the number record is invalid and was not saved; fix the listed errors and try again")
 		for _, e := range all.All {
 			p.Errors = append(p.Errors, Mistake{"body.fields." + e.Column, "found " + e.Found + ", expected " + e.Expected})
 		}

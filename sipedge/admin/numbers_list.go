@@ -16,14 +16,14 @@ import (
 )
 
 type numberListIn struct {
-	After     string `query:"after" maxLength:"32" doc:"Begin behind this number: next of the page before."`
+	After     string `query:"after" maxLength:"32" doc:"Start after this number. Use the next value from the previous page."`
 	Limit     int    `query:"limit" minimum:"1" maximum:"1000" default:"100"`
-	Prefix    string `query:"prefix" maxLength:"32" doc:"Only numbers that begin so, such as +1202."`
-	Suffix    string `query:"suffix" maxLength:"15" pattern:"^[0-9]*$" doc:"Only numbers that end so, such as 0143."`
+	Prefix    string `query:"prefix" maxLength:"32" doc:"Return only numbers with this prefix, such as +1202."`
+	Suffix    string `query:"suffix" maxLength:"15" pattern:"^[0-9]*$" doc:"Return only numbers that end with these digits, such as 0143."`
 	State     string `query:"porting_state" maxLength:"40"`
 	Authority string `query:"routing_authority" enum:"legacy,speakops,none"`
 	Customer  string `query:"customer_assignment" maxLength:"256"`
-	Override  bool   `query:"override" doc:"Only numbers with an override."`
+	Override  bool   `query:"override" doc:"Return only numbers with an override."`
 }
 
 // list walks the whole table for a page, one walk at a time: it holds millions.
@@ -42,7 +42,7 @@ func (s *numbers) list(_ context.Context, in *numberListIn) (page NumberPage, er
 	case s.one <- struct{}{}:
 		defer func() { <-s.one }()
 	default:
-		return page, NewProblem(http.StatusServiceUnavailable, "busy", "another list is being made; ask again").RetryAfter(time.Second)
+		return page, NewProblem(http.StatusServiceUnavailable, "busy", "another request is listing numbers; try again shortly").RetryAfter(time.Second)
 	}
 	least := &lowest{}
 	s.table.Range(func(n routing.Number) bool {
@@ -79,7 +79,7 @@ func (in *numberListIn) wants() (func(*routing.Number) bool, error) {
 	prefix := ""
 	if err == nil && in.Prefix != "" {
 		if prefix, err = e164.ReadPart(in.Prefix); err != nil {
-			err = fmt.Errorf("prefix: %q is no beginning of a number, such as +1202", in.Prefix)
+			err = fmt.Errorf("prefix: %q is not a valid number prefix, such as +1202", in.Prefix)
 		}
 		prefix = "+" + strings.TrimPrefix(prefix, "+")
 	}

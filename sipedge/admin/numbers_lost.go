@@ -26,13 +26,13 @@ const reapplyAtOnce = 5000
 // LostRecord is a record as it was before the store lost it, or its deletion.
 type LostRecord struct {
 	NumberRecord
-	Deleted bool `json:"deleted,omitempty" doc:"What was lost is the deletion of this number."`
+	Deleted bool `json:"deleted,omitempty" doc:"True if the lost change was the deletion of this number."`
 }
 
 // LostPage is some of what the store has lost.
 type LostPage struct {
-	Count   int          `json:"count" doc:"How many there are."`
-	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"In order of numbers. If more than 100,000 are lost, an arbitrary subset."`
+	Count   int          `json:"count" doc:"The total number of lost records."`
+	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"The lost records, sorted by number. If more than 100,000 are lost, this is an arbitrary subset."`
 	Paging
 }
 
@@ -41,9 +41,9 @@ type Reapplied struct {
 	Created   int  `json:"created"`
 	Updated   int  `json:"updated"`
 	Deleted   int  `json:"deleted"`
-	Absent    int  `json:"absent" doc:"Deletions of what is not there."`
-	Overruled int  `json:"overruled" doc:"The store holds a newer record; it stays."`
-	More      bool `json:"more" doc:"There were more than are written at once: ask again."`
+	Absent    int  `json:"absent" doc:"Deletions skipped because the record does not exist."`
+	Overruled int  `json:"overruled" doc:"Records skipped because Redis has a newer version."`
+	More      bool `json:"more" doc:"True if more lost records remain. Repeat the request to write them."`
 }
 
 type lostIn struct {
@@ -55,11 +55,11 @@ type lostIn struct {
 func LostIn(edge LostNumbers, writer Reapplier) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "list-lost-numbers", Method: http.MethodGet, Path: "/v1/lost-numbers", Tag: "numbers", Errors: []int{422},
-			Summary: "Records that Redis has lost and this edge still has, and goes on serving"},
+			Summary: "List records that Redis has lost but this edge still serves"},
 			func(_ context.Context, in *lostIn) (LostPage, error) { return lostPage(edge, in) })
 		handle(a, Op{ID: "reapply-lost-numbers", Method: http.MethodPost, Path: "/v1/lost-numbers/reapply", Tag: "numbers", Errors: []int{503},
-			Summary: "Write again what Redis has lost; what it holds that is newer stays",
-			Text:    "Only an edge with redis.writer writes numbers. Doing it again, or on several edges, does no harm."},
+			Summary: "Write lost records back to Redis, keeping any newer versions",
+			Text:    "Requires an edge with redis.writer configured. It is safe to repeat this operation or run it on multiple edges."},
 			func(ctx context.Context, _ *struct{}) (Reapplied, error) { return reapply(ctx, edge, writer) })
 	}
 }
@@ -71,7 +71,7 @@ func lostPage(edge LostNumbers, in *lostIn) (page LostPage, err error) {
 	count, fetch := edge.Stats().Lost, maxLostListed
 	if count > maxLostListed {
 		if fetch = in.Limit; in.After != "" || len(in.Filter) > 0 {
-			return page, NewProblem(http.StatusUnprocessableEntity, "invalid", "%d lost records are too many to filter or page; reapply them", count)
+			return page, NewProblem(http.StatusUnprocessableEntity, "invalid", "cannot filter or paginate %d lost records; restore them with `cutoverctl numbers reapply`", count)
 		}
 	}
 	lost := edge.LostRecords(fetch)

@@ -126,9 +126,9 @@ func TestNumbersAreWrittenOverWhatWasRead(t *testing.T) {
 	step("no such state", set(`"porting_state":"gone"`), 422, "invalid", "body.fields.porting_state")
 	step("a state out of order", set(`"porting_state":"ported"`), 422, "invalid", "porting_state cannot go")
 	step("no revision by field", set(`"revision":"7"`), 422, "invalid", "If-Match")
-	step("a bad revision", set(`"lrn":""`, "If-Match", "x"), 422, "invalid", "no revision")
+	step("a bad revision", set(`"lrn":""`, "If-Match", "x"), 422, "invalid", "not a valid revision")
 	until := time.Now().Add(time.Hour).UTC().Format(time.RFC3339)
-	step("an override of someone else", set(`"override":"block","override_reason":"fraud","override_until":"`+until+`","override_author":"bo"`), 422, "invalid", "leave it out")
+	step("an override of someone else", set(`"override":"block","override_reason":"fraud","override_until":"`+until+`","override_author":"bo"`), 422, "invalid", "(ops-anna); omit it")
 	step("an override", set(`"override":"block","override_reason":"fraud","override_until":"`+until+`"`), 200, "", `"outcome":"updated"`)
 	if w := s.ask(ask{path: "/v1/numbers/+12025550143?from=store", token: vToken}); !strings.Contains(w.Body.String(), `"override_author":"ops-anna"`) {
 		t.Errorf("%s", w.Body)

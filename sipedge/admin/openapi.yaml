@@ -8,7 +8,7 @@ components:
           minLength: 1
           type: string
         warnings:
-          description: By name.
+          description: The finding codes of the warnings to accept.
           items:
             type: string
           maxItems: 64
@@ -22,12 +22,12 @@ components:
       additionalProperties: false
       properties:
         digest:
-          description: Of the proposal as it was read; when it is another by now, nothing is done.
+          description: The digest of the reviewed proposal. The request fails if the proposal has changed since then.
           maxLength: 64
           minLength: 64
           type: string
         reason:
-          description: For the journal.
+          description: The reason to record in the journal.
           maxLength: 256
           type: string
       required:
@@ -37,7 +37,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: "When the carrier is asked: an instant, or a wall time and its zone. Left out, now."
+          description: "When to request the activation: an RFC 3339 timestamp, or a local time and time zone. Default: now."
           examples:
             - 2026-03-03 10:00 America/Chicago
           maxLength: 100
@@ -47,11 +47,11 @@ components:
       additionalProperties: false
       properties:
         asked:
-          description: When it agreed.
+          description: When the carrier accepted the request.
           format: date-time
           type: string
         at:
-          description: When the carrier is asked.
+          description: When the activation request is sent to the carrier.
           format: date-time
           type: string
         carrier:
@@ -59,17 +59,17 @@ components:
         cutover:
           type: string
         order:
-          description: The carrier's number of the port order.
+          description: The carrier's ID for the port order.
           type: string
         proven:
-          description: When it showed the first number as active; the cutover flips then.
+          description: When the carrier first reported a number as active. The cutover flips at that time.
           format: date-time
           type: string
         says:
-          description: For people.
+          description: A human-readable summary.
           type: string
         trouble:
-          description: Why nothing has been activated. The numbers stay where they are.
+          description: Why the activation has not happened. Routing is unchanged.
           type: string
       required:
         - cutover
@@ -103,7 +103,7 @@ components:
           format: date-time
           type: string
         void:
-          description: Why it is not good any more.
+          description: Why the approval is no longer valid.
           type: string
       required:
         - action
@@ -120,7 +120,7 @@ components:
             - rollback
           type: string
         digest:
-          description: "Of the proposal as it was read: what is approved is that and nothing else."
+          description: The digest of the reviewed proposal. The approval applies only to that exact proposal.
           maxLength: 64
           minLength: 64
           type: string
@@ -140,11 +140,11 @@ components:
       additionalProperties: false
       properties:
         accept_warnings:
-          description: Why the warnings that the items name are accepted.
+          description: The reason for accepting the warnings listed in the items.
           maxLength: 256
           type: string
         action:
-          description: request lints and rehearses, and lets the approval arm the cutover; without the two-person rule it arms it.
+          description: The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately.
           enum:
             - rehearse
             - request
@@ -172,7 +172,7 @@ components:
           minItems: 1
           type: array
         reason:
-          description: For the journal.
+          description: The reason to record in the journal.
           maxLength: 256
           type: string
       required:
@@ -187,7 +187,7 @@ components:
           minLength: 1
           type: string
         digest:
-          description: From the preview. The item fails if the cutover has changed since.
+          description: The digest from the preview. The item fails if the cutover has changed since then.
           maxLength: 64
           minLength: 64
           type: string
@@ -217,7 +217,7 @@ components:
       additionalProperties: false
       properties:
         action:
-          description: request lints and rehearses, and lets the approval arm the cutover; without the two-person rule it arms it.
+          description: The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately.
           enum:
             - rehearse
             - request
@@ -247,7 +247,7 @@ components:
             - "null"
         select:
           $ref: "#/components/schemas/Selector"
-          description: Instead of cutovers. It picks only cutovers that the action applies to.
+          description: An alternative to listing cutovers. Selects only cutovers that the action applies to.
       required:
         - action
       type: object
@@ -259,7 +259,7 @@ components:
             $ref: "#/components/schemas/BatchResult"
           type: array
         revision:
-          description: ID of the one revision that carried all routing changes.
+          description: The ID of the revision that contains all of the routing changes.
           type: string
       required:
         - results
@@ -270,7 +270,7 @@ components:
         cutover:
           type: string
         detail:
-          description: Why it failed, or a caveat.
+          description: The reason for the failure, or a warning.
           type: string
         done:
           description: The last step that succeeded.
@@ -278,7 +278,7 @@ components:
             - armed
           type: string
         status:
-          description: "unknown: Redis did not confirm the change; read the cutover to find out."
+          description: The result. unknown means that Redis did not confirm the change; get the cutover to check its state.
           enum:
             - ok
             - failed
@@ -311,7 +311,7 @@ components:
       additionalProperties: false
       properties:
         changed:
-          description: The source was not as that revision has it.
+          description: Whether the source tree had uncommitted changes.
           type: boolean
         go:
           examples:
@@ -320,13 +320,13 @@ components:
         modules:
           additionalProperties:
             type: string
-          description: Every library and its version.
+          description: The version of each dependency.
           type: object
         revision:
-          description: Of the source.
+          description: The source control revision.
           type: string
         version:
-          description: Of the module.
+          description: The module version.
           type: string
       required:
         - version
@@ -435,16 +435,16 @@ components:
           type: array
         kept:
           $ref: "#/components/schemas/Stats"
-          description: What the memory of calls holds, and what it had no room for.
+          description: Statistics on the calls that are stored in memory and those that were dropped.
         more:
-          description: So many more fit.
+          description: The number of additional matching calls.
           format: int64
           type: integer
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -458,11 +458,11 @@ components:
           format: int64
           type: integer
         at:
-          description: Store time of the last of them.
+          description: The Redis time of the last call in this second.
           format: date-time
           type: string
         busy:
-          description: "Reached, and not answered: busy, declined, no answer, or given up while it rang."
+          description: "Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."
           format: int64
           type: integer
         calls:
@@ -474,30 +474,30 @@ components:
           format: int64
           type: integer
         held:
-          description: Waited for the clock or for a name before they were decided.
+          description: Calls that were delayed by clock uncertainty or a DNS lookup before being routed.
           format: int64
           type: integer
         one_way:
-          description: One end was not heard, as far as media runs through the edge.
+          description: Calls with one-way audio. Detected only when the edge relays the media.
           format: int64
           type: integer
         repeated:
-          description: "Of the failed, one-way and short ones: the same caller had tried the same number within ten minutes."
+          description: Failed, one-way and short calls in which the same caller had tried the same number in the previous ten minutes.
           format: int64
           type: integer
         rescued:
-          description: Carried by an exception, after the other side had failed.
+          description: Calls that were sent to this side because the other side failed.
           format: int64
           type: integer
         routing_authority:
-          description: "none: refused by the edge."
+          description: The side that the calls were routed to, or none if the edge rejected them.
           enum:
             - legacy
             - speakops
             - none
           type: string
         short:
-          description: Answered, and over within five seconds.
+          description: Answered calls that ended within five seconds.
           format: int64
           type: integer
       required:
@@ -518,14 +518,14 @@ components:
             - credentials
           type: string
         fields:
-          description: The field names in the response for an order, without values.
+          description: The field names in the carrier's response for an order, without their values.
           items:
             type: string
           type:
             - array
             - "null"
         private:
-          description: May have order IDs, URLs and the carrier's own text. Omit it from bug reports.
+          description: Details that may contain order IDs, URLs and text from the carrier. Omit them from bug reports.
           type: string
         result:
           enum:
@@ -535,10 +535,10 @@ components:
             - skipped
           type: string
         summary:
-          description: Has no customer data, credentials or order IDs.
+          description: A summary that contains no customer data, credentials or order IDs.
           type: string
         type:
-          description: The API of the account.
+          description: The carrier API that the account uses.
           examples:
             - telnyx
           type: string
@@ -583,20 +583,20 @@ components:
       properties:
         binding:
           $ref: "#/components/schemas/Binding"
-          description: The SIP connections to which the carrier will deliver calls. Omitted if it does not say.
+          description: The SIP connections to which the carrier will deliver calls. Omitted if the carrier does not report them.
         carrier:
           examples:
             - telnyx
           type: string
         fetched:
-          description: When the carrier last said so.
+          description: When the status was last fetched from the carrier.
           format: date-time
           type: string
         id:
-          description: The carrier's number of the order.
+          description: The carrier's order ID.
           type: string
         others:
-          description: Orders that the carrier made of the same submission, and that were not taken over.
+          description: Other orders that the carrier created from the same submission and that have not been imported.
           items:
             type: string
           type:
@@ -606,15 +606,15 @@ components:
           description: The order or group that this one was split from.
           type: string
         problem:
-          description: Why the order here does not stand as the carrier says.
+          description: Why the local order is out of sync with the carrier's order.
           type: string
         status:
-          description: In the carrier's own words.
+          description: The status reported by the carrier.
           examples:
             - foc-date-confirmed
           type: string
         support_key:
-          description: What the carrier's port desk asks for.
+          description: The reference number to give the carrier's porting team.
           type: string
         unknown_fields:
           description: Fields in the carrier's response that its specification does not list. They are ignored.
@@ -631,7 +631,7 @@ components:
       additionalProperties: false
       properties:
         carrier:
-          description: "A name in carriers.accounts. Default: all accounts."
+          description: "An account name from carriers.accounts. Default: all accounts."
           examples:
             - telnyx
           maxLength: 128
@@ -643,29 +643,29 @@ components:
         carrier:
           type: string
         elsewhere:
-          description: The network brought them to somebody else, or knows nobody at the number.
+          description: Calls that the PSTN delivered elsewhere or rejected because the number is unassigned.
           format: int64
           type: integer
         failed:
-          description: They came to an edge, and the new side did not answer or was not heard.
+          description: Calls that reached an edge but were not answered by the new side or had no audio.
           format: int64
           type: integer
         here:
-          description: They came to an edge, and the new side answered and was heard.
+          description: Calls that reached an edge and were answered by the new side with audio.
           format: int64
           type: integer
         last:
-          description: What was wrong with the last one that did not come here and get through.
+          description: The error from the most recent unsuccessful call.
           type: string
         uncalled:
-          description: Why the last one was not placed.
+          description: Why the most recent call was not placed.
           type: string
         uncarried:
-          description: The carrier refused or was silent, which says nothing about the number.
+          description: Calls that the carrier rejected or did not respond to. These are inconclusive.
           format: int64
           type: integer
         unclear:
-          description: It cannot be told where they went.
+          description: Calls whose destination could not be determined.
           format: int64
           type: integer
       required:
@@ -676,7 +676,7 @@ components:
       additionalProperties: false
       properties:
         blocked:
-          description: What a recovery waits for, and what to do.
+          description: Problems that block recovery, and how to fix them.
           items:
             type: string
           type:
@@ -685,18 +685,18 @@ components:
         committed:
           $ref: "#/components/schemas/RevisionRef"
         empty:
-          description: No chain has begun; where there never was one, store init begins it.
+          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init.
           type: boolean
         generation:
           type: string
         now:
-          description: Store time.
+          description: The current Redis time.
           format: date-time
           type: string
         pending:
           $ref: "#/components/schemas/Pending"
         recovered:
-          description: Without it nothing is decided.
+          description: Whether recovery is complete. No changes can be committed until it is.
           type: boolean
         replicas:
           format: int64
@@ -712,22 +712,22 @@ components:
         cutover:
           $ref: "#/components/schemas/Cutover"
         missing:
-          description: Who has not acknowledged.
+          description: Edges that have not acknowledged the change.
           items:
             $ref: "#/components/schemas/Missing"
           type:
             - array
             - "null"
         replicas:
-          description: How far the store has copied it, such as 1 of 2.
+          description: How many Redis replicas have the change, such as 1 of 2.
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
         says:
-          description: For people.
+          description: A human-readable summary.
           type: string
         state:
-          description: "committed: every live member has it journaled, and Redis is no longer needed; waiting: it is not decided yet; aborted: the old timeline stands."
+          description: "The state of the change. committed: every active edge has saved it, and it no longer depends on Redis. waiting: the outcome is not known yet. aborted: the previous timeline remains in effect."
           enum:
             - committed
             - waiting
@@ -780,7 +780,7 @@ components:
             - cust-1
           type: string
         has_pin:
-          description: The PIN itself is never returned.
+          description: Whether a PIN is on file. The PIN itself is never returned.
           type: boolean
         name:
           examples:
@@ -821,17 +821,17 @@ components:
             - array
             - "null"
         at:
-          description: The instant of the flip, where it is fixed.
+          description: The time of the flip, if it has been set.
           format: date-time
           type: string
         at_said:
-          description: "As the one who planned it said it: wall time and zone."
+          description: "The flip time as it was entered: a local time and time zone."
           type: string
         author:
-          description: Of the last edit; somebody else approves.
+          description: The operator who last edited the plan. A different person must approve it.
           type: string
         count:
-          description: Numbers that change hands.
+          description: How many numbers the cutover moves.
           format: int64
           type: integer
         cutover:
@@ -843,10 +843,10 @@ components:
           type: boolean
         first_call:
           $ref: "#/components/schemas/FirstCall"
-          description: The first one that the new side answered, or failed while it answers none.
+          description: The first call that the new side answered, or the first failed call if none has been answered.
         held:
           $ref: "#/components/schemas/Hold"
-          description: It is armed, but does not flip until it is resumed.
+          description: Set if the cutover is on hold. It stays armed but does not flip until it is resumed.
         mode:
           enum:
             - scheduled
@@ -855,7 +855,7 @@ components:
             - immediate
           type: string
         next:
-          description: The commands that lead on from here, the usual one first.
+          description: Suggested next commands, with the most common first.
           items:
             $ref: "#/components/schemas/Next"
           type:
@@ -865,7 +865,7 @@ components:
           type: string
         pending:
           $ref: "#/components/schemas/Pending"
-          description: Proposed, and speaking of this cutover.
+          description: The pending revision that includes this cutover.
         phase:
           enum:
             - planned
@@ -878,7 +878,7 @@ components:
             - settled
           type: string
         plan_revision:
-          description: Counts the edits of the plan.
+          description: The plan's version, incremented on every edit.
           format: int64
           minimum: 0
           type: integer
@@ -891,24 +891,24 @@ components:
             - switch_to_legacy
           type: string
         rehearsed:
-          description: The last rehearsal that passed, of the plan as it is.
+          description: When the current plan last passed a rehearsal.
           format: date-time
           type: string
         requested_by:
-          description: The operator who is waiting for an approval, which then arms it.
+          description: The operator who requested approval. The cutover is armed as soon as it is approved.
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
-          description: Committed, and speaking of this cutover.
+          description: The committed revision that includes this cutover.
         rollback_until:
-          description: By the plan the old side is kept ready for a rollback until then.
+          description: The planned end of the rollback window. The old side stays available until then.
           format: date-time
           type: string
         routing_authority:
-          description: Of its numbers, now.
+          description: The side that the numbers are currently routed to.
           type: string
         steps:
-          description: Who holds the numbers from when on, by the committed revision.
+          description: "The committed routing timeline: which side receives calls from each point in time."
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
@@ -917,7 +917,7 @@ components:
           type: string
         watch:
           $ref: "#/components/schemas/Watch"
-          description: How the new side does since the flip, for as long as the plan has it watched.
+          description: The health of the new side during the monitoring period after the flip.
         window_close:
           format: date-time
           type: string
@@ -925,7 +925,7 @@ components:
           format: date-time
           type: string
         zone:
-          description: In which its times were written.
+          description: The time zone in which the cutover's times were entered.
           examples:
             - America/Chicago
           type: string
@@ -947,28 +947,28 @@ components:
       additionalProperties: false
       properties:
         alone:
-          description: Why calls of other edges are not known now.
+          description: Why call data from other edges is currently unavailable.
           type: string
         changes:
-          description: Seconds that are not here are as they were, and so is notable when it is empty.
+          description: True if the response contains only changes. Omitted seconds are unchanged, and an empty notable list is unchanged.
           type: boolean
         cursor:
-          description: For the next question, which is then answered with what has changed.
+          description: Pass this value in the next request to receive only changes.
           type: string
         last:
-          description: The last call that each side got; exceptions are left out.
+          description: The most recent call routed to each side, excluding routing exceptions such as rescues.
           items:
             $ref: "#/components/schemas/SideCall"
           type:
             - array
             - "null"
         notable:
-          description: The last calls that failed, were held or were carried by an exception; the latest first.
+          description: Recent calls that failed, were held or were rescued, newest first.
           items:
             $ref: "#/components/schemas/NotableCall"
           type: array
         seconds:
-          description: One for each second, edge and side that had a call.
+          description: Call counts per second, edge and side. Seconds with no calls are omitted.
           items:
             $ref: "#/components/schemas/CallSecond"
           type: array
@@ -984,10 +984,10 @@ components:
             $ref: "#/components/schemas/Cutover"
           type: array
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -997,15 +997,15 @@ components:
       additionalProperties: false
       properties:
         networks:
-          description: Those that still come by way of the old provider first.
+          description: The originating networks. Those that still route through the losing provider are listed first.
           items:
             $ref: "#/components/schemas/Network"
           type: array
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -1026,14 +1026,14 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: "The edge's name again: a running edge that is declared off carries calls to the wrong side."
+          description: The edge's identity, repeated to confirm. An edge that is declared off while still running can route calls to the wrong side.
           type: string
         reason:
           maxLength: 256
           minLength: 1
           type: string
         stopped:
-          description: It takes no calls since then; left out when nobody knows.
+          description: When the edge stopped handling calls. Omit if unknown.
           format: date-time
           type: string
       required:
@@ -1052,10 +1052,10 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: Its name again.
+          description: The ID of the order or cutover, repeated to confirm the deletion.
           type: string
         reason:
-          description: For the journal.
+          description: The reason to record in the journal.
           maxLength: 256
           minLength: 1
           type: string
@@ -1116,12 +1116,12 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When this edge took notice.
+          description: When this edge observed the event.
           format: date-time
           type: string
         data: {}
         kind:
-          description: "Two words: of what, and what happened."
+          description: The event type, in the form resource.action.
           examples:
             - cutover.armed
           type: string
@@ -1134,10 +1134,10 @@ components:
       additionalProperties: false
       properties:
         detail:
-          description: What differs.
+          description: The details of any mismatch.
           type: string
         event:
-          description: The losing provider has compared name, address, account number and PIN.
+          description: The losing provider validated the name, address, account number and PIN against the CSR.
           enum:
             - account_checked
           type: string
@@ -1156,12 +1156,12 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: Numbers are active at the gaining provider.
+          description: Numbers were activated at the gaining provider.
           enum:
             - activation_seen
           type: string
         numbers:
-          description: Which ones, also ranges; left out, all of the order.
+          description: "The activated numbers and ranges. Default: all numbers in the order."
           examples:
             - - "+12025550100"
           items:
@@ -1176,12 +1176,12 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: An ordinary step of the port.
+          description: The order moved to another porting_state.
           enum:
             - advanced
           type: string
         to:
-          description: A porting_state. One that rests on a date, an exception, a cancellation or a flip has an event of its own.
+          description: The new porting_state. States that result from an FOC, exception, cancellation or flip are set by their own events.
           examples:
             - submitted
           type: string
@@ -1193,10 +1193,10 @@ components:
       additionalProperties: false
       properties:
         by:
-          description: Who; left out, whose token this is.
+          description: "Who requested the cancellation. Default: the token's name."
           type: string
         event:
-          description: Somebody wants the port cancelled.
+          description: Cancellation of the port was requested.
           enum:
             - cancel_asked
           type: string
@@ -1210,7 +1210,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The carriers have cancelled the port.
+          description: The carriers confirmed the cancellation.
           enum:
             - cancel_confirmed
           type: string
@@ -1221,7 +1221,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The port is wanted after all.
+          description: The cancellation request was withdrawn.
           enum:
             - cancel_withdrawn
           type: string
@@ -1232,19 +1232,19 @@ components:
       additionalProperties: false
       properties:
         due:
-          description: A wall time and its zone.
+          description: The FOC date, as a local time and time zone.
           examples:
             - 2026-03-03 10:00 America/Chicago
           type: string
         received:
-          description: When it came; left out, now.
+          description: "When the FOC was received. Default: now."
           format: date-time
           type: string
         until:
-          description: End of the window that begins then.
+          description: The end of the FOC window.
           type: string
         version:
-          description: Name of this commitment; left out, its times.
+          description: "The FOC version. Default: derived from its times."
           type: string
       required:
         - due
@@ -1253,23 +1253,23 @@ components:
       additionalProperties: false
       properties:
         kind:
-          description: Refused by the losing provider, late, or disputed at the registry.
+          description: "The exception type. rejected: the losing provider rejected the order. jeopardy: the FOC date is at risk. conflict: the port is disputed at the NPAC."
           enum:
             - rejected
             - jeopardy
             - conflict
           type: string
         reason:
-          description: What is wrong, and what to correct.
+          description: The problem and how to correct it.
           type: string
         side:
-          description: Who says so.
+          description: The provider that raised the exception.
           enum:
             - losing
             - gaining
           type: string
         since:
-          description: Left out, now.
+          description: "When the exception was raised. Default: now."
           format: date-time
           type: string
       required:
@@ -1280,7 +1280,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: Jeopardy or conflict is over. A rejection ends when the order is submitted again.
+          description: A jeopardy or conflict was resolved. To clear a rejection, resubmit the order.
           enum:
             - exception_cleared
           type: string
@@ -1292,7 +1292,7 @@ components:
         reason:
           type: string
         side:
-          description: Who lifts it; for six hours only the losing provider lifts a conflict.
+          description: The provider that cleared the exception. For the first six hours, only the losing provider can clear a conflict.
           enum:
             - losing
             - gaining
@@ -1306,7 +1306,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: Something holds the port up. It cancels an armed cutover.
+          description: An exception is blocking the port. This cancels any armed cutover.
           enum:
             - exception_raised
           type: string
@@ -1320,7 +1320,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The firm order commitment, or another one. It cancels a cutover that was armed on the old one.
+          description: A new or revised firm order commitment (FOC) was received. This cancels any cutover that was armed for the previous FOC.
           enum:
             - foc_received
           type: string
@@ -1334,7 +1334,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The customer has signed the letter of authorisation.
+          description: The customer signed the letter of authorization (LOA).
           enum:
             - loa_signed
           type: string
@@ -1348,7 +1348,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: How a thing of the checklist stands. A port settles only when its 911 address is done or not needed.
+          description: The status of a checklist item changed. A port cannot settle until e911 is done or not_needed.
           enum:
             - service_changed
           type: string
@@ -1380,7 +1380,7 @@ components:
         signer:
           type: string
         version:
-          description: Name of this letter; left out, the time of its signature.
+          description: "The LOA version. Default: the time it was signed."
           type: string
       required:
         - signed
@@ -1389,10 +1389,10 @@ components:
       additionalProperties: false
       properties:
         by:
-          description: Who wants it; left out, whose token this is.
+          description: "Who requested the snapback. Default: the token's name."
           type: string
         event:
-          description: An activated port goes back to the losing provider.
+          description: A snapback was requested, which returns ported numbers to the losing provider.
           enum:
             - snapback_asked
           type: string
@@ -1406,10 +1406,10 @@ components:
       additionalProperties: false
       properties:
         counts:
-          description: It was accepted.
+          description: Whether the signal was accepted as evidence.
           type: boolean
         met:
-          description: "The port is proven: an armed cutover flips as soon as every edge can know."
+          description: Whether the port is confirmed. If so, an armed cutover flips as soon as all edges can apply the change.
           type: boolean
         why:
           type: string
@@ -1457,7 +1457,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: Store time, as this edge reads it.
+          description: The Redis time, as estimated by this edge.
           format: date-time
           type: string
         because:
@@ -1466,11 +1466,11 @@ components:
           format: double
           type: number
         code:
-          description: What the trunk is answered then.
+          description: The SIP response code sent to the trunk, if the call is rejected.
           format: int64
           type: integer
         decision:
-          description: In one line, as in logs and ladders.
+          description: The decision in the one-line format used in logs and ladders.
           examples:
             - route speakops via=so1 because=cut
           type: string
@@ -1480,7 +1480,7 @@ components:
         edge:
           type: string
         gateways:
-          description: In the order they are tried.
+          description: The gateways, in the order in which they are tried.
           items:
             type: string
           type:
@@ -1495,10 +1495,10 @@ components:
             - hold
           type: string
         otherwise:
-          description: What would change the answer.
+          description: What would change the decision.
           type: string
         outcome:
-          description: Of a call that is refused.
+          description: The outcome, if the call is rejected.
           type: string
         porting_state:
           type: string
@@ -1515,19 +1515,19 @@ components:
         routing_authority:
           type: string
         steps:
-          description: Every condition the call passed, in order.
+          description: The routing rules that were evaluated, in order.
           items:
             $ref: "#/components/schemas/ExplainStep"
           type: array
         trunk:
           type: string
         turnings:
-          description: When the answer becomes another by itself.
+          description: Future times at which the decision changes automatically.
           items:
             $ref: "#/components/schemas/ExplainTurns"
           type: array
         until:
-          description: A call that is held is decided then.
+          description: When a held call will be routed.
           format: date-time
           type: string
       required:
@@ -1576,21 +1576,21 @@ components:
       additionalProperties: false
       properties:
         acknowledged:
-          description: By whom.
+          description: The operator who accepted the warning.
           type: string
         count:
-          description: Numbers concerned.
+          description: How many numbers are affected.
           format: int64
           type: integer
         do:
           type: string
         name:
-          description: Stable; a warning is acknowledged by it.
+          description: The stable finding code. Use it to accept a warning.
           examples:
             - btn_in_partial_port
           type: string
         numbers:
-          description: The first of them.
+          description: The first few affected numbers.
           items:
             type: string
           type:
@@ -1622,7 +1622,7 @@ components:
         edge:
           type: string
         failed:
-          description: Why, when no call was answered there yet.
+          description: Why the call failed. Set only if the new side has not answered any call yet.
           examples:
             - gateways_failed
           type: string
@@ -1635,18 +1635,18 @@ components:
       additionalProperties: false
       properties:
         acknowledged:
-          description: The pending revision.
+          description: Whether the edge has acknowledged the pending revision.
           type: boolean
         admin:
-          description: Where its admin API listens.
+          description: The address of the edge's admin API.
           examples:
             - 127.0.0.1:8080
           type: string
         because:
-          description: Why it is not.
+          description: Why the edge is not ready.
           type: string
         calls:
-          description: What became of them on each side, within the last minute.
+          description: Call results for each side over the last minute.
           items:
             $ref: "#/components/schemas/SideCalls"
           type:
@@ -1656,7 +1656,7 @@ components:
           format: double
           type: number
         committed:
-          description: Number of the revision it goes by.
+          description: The number of the revision that the edge is using.
           format: int64
           minimum: 0
           type: integer
@@ -1664,7 +1664,7 @@ components:
           format: int64
           type: integer
         edge:
-          description: "Identity: edge.id and a nonce."
+          description: "The edge's identity: its edge.id plus a random suffix."
           examples:
             - edge-1~7k2m
           type: string
@@ -1675,17 +1675,17 @@ components:
           format: int64
           type: integer
         legacy_per_second:
-          description: Calls carried to that side, lately.
+          description: The recent rate of calls routed to the legacy side.
           format: double
           type: number
         member:
-          description: Of the committed revision.
+          description: Whether the edge is a member of the committed revision.
           type: boolean
         "off":
-          description: Declared off.
+          description: Whether the edge has been declared permanently offline.
           type: boolean
         prepared:
-          description: Number of one whose outcome it does not know.
+          description: The number of a revision that the edge has prepared but not yet seen committed or aborted.
           format: int64
           minimum: 0
           type: integer
@@ -1695,7 +1695,7 @@ components:
           format: double
           type: number
         self:
-          description: The one that answers.
+          description: True for the edge that handled this request.
           type: boolean
         speakops_per_second:
           format: double
@@ -1724,10 +1724,10 @@ components:
             $ref: "#/components/schemas/FleetEdge"
           type: array
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -1737,14 +1737,14 @@ components:
       additionalProperties: false
       properties:
         addresses:
-          description: Where the name leads now.
+          description: The addresses that the host name currently resolves to.
           items:
             type: string
           type:
             - array
             - "null"
         because:
-          description: "What made it so: probe, calls, ..."
+          description: The cause of the current state, such as probe or calls.
           type: string
         detail:
           type: string
@@ -1753,7 +1753,7 @@ components:
             - lg1
           type: string
         priority:
-          description: Lower is tried first.
+          description: Gateways with lower values are tried first.
           format: int64
           type: integer
         route:
@@ -1772,7 +1772,7 @@ components:
         uri:
           type: string
         weight:
-          description: Share among equal priorities.
+          description: The gateway's share of calls among gateways with the same priority.
           format: int64
           type: integer
       required:
@@ -1791,10 +1791,10 @@ components:
             $ref: "#/components/schemas/Gateway"
           type: array
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -1818,20 +1818,20 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: Store time.
+          description: The Redis time of the entry.
           format: date-time
           type: string
         cutover:
           type: string
         fields:
-          description: In the order that the hash covers.
+          description: The entry's fields, in the order in which they are hashed.
           items:
             $ref: "#/components/schemas/JournalField"
           type: array
         hash:
           type: string
         id:
-          description: Generation, and a number within it.
+          description: The generation and the sequence number within that generation.
           examples:
             - 3-17
           type: string
@@ -1842,7 +1842,7 @@ components:
         order:
           type: string
         previous:
-          description: Hash of the entry before.
+          description: The hash of the previous entry.
           type: string
         who:
           type: string
@@ -1873,7 +1873,7 @@ components:
             $ref: "#/components/schemas/JournalEntry"
           type: array
         next:
-          description: "There may be more: ask for those after this one."
+          description: Pass this value as the after parameter to get the next page, which may be empty.
           type: string
       required:
         - entries
@@ -1882,7 +1882,7 @@ components:
       additionalProperties: false
       properties:
         breaks:
-          description: Where it is not what was written.
+          description: Places where the journal was altered or entries are missing.
           items:
             type: string
           type: array
@@ -1899,12 +1899,12 @@ components:
         head_hash:
           type: string
         lost:
-          description: What failovers lost and edges had seen.
+          description: Entries that edges had seen but that were lost in a Redis failover.
           items:
             type: string
           type: array
         whole:
-          description: From the first entry there ever was, and nothing broken.
+          description: True if the journal is complete from its first entry and every hash is valid.
           type: boolean
       required:
         - whole
@@ -1993,45 +1993,45 @@ components:
       additionalProperties: false
       properties:
         asked:
-          description: Calls that asked for a place since the start.
+          description: Call attempts since the edge started.
           format: int64
           minimum: 0
           type: integer
         concurrent:
-          description: Calls at once as configured; absent for no limit.
+          description: The configured concurrent call limit. Omitted if unlimited.
           format: int64
           type: integer
         cps:
-          description: Calls per second as configured, over all edges where shared; absent for no limit.
+          description: The configured calls-per-second limit, across all edges if limits are shared. Omitted if unlimited.
           format: double
           type: number
         over_concurrent:
-          description: Of these, refused for concurrent.
+          description: Attempts rejected by the concurrent limit.
           format: int64
           minimum: 0
           type: integer
         over_rate:
-          description: Of these, refused for cps.
+          description: Attempts rejected by the cps limit.
           format: int64
           minimum: 0
           type: integer
         share_concurrent:
-          description: Calls at once this edge may let in now; 0 where there is no limit or no share.
+          description: The concurrent calls that this edge may currently admit, or 0 if there is no limit or no share.
           format: int64
           type: integer
         share_cps:
-          description: Calls per second this edge may let in now.
+          description: The calls per second that this edge may currently admit.
           format: double
           type: number
         shared:
-          description: A share is in force here, lent by the store.
+          description: Whether this edge is using a share of the fleet-wide limit, leased from Redis.
           type: boolean
         trunk:
           examples:
             - twilio-us
           type: string
         up:
-          description: Calls that hold a place here.
+          description: Active calls that count toward the limit on this edge.
           format: int64
           type: integer
       required:
@@ -2050,7 +2050,7 @@ components:
           format: int64
           type: integer
         in_flight:
-          description: INVITEs without a final answer.
+          description: INVITEs that are waiting for a final response.
           format: int64
           type: integer
         limits:
@@ -2061,18 +2061,18 @@ components:
           format: int64
           type: integer
         max_inflight:
-          description: So many are let in at once.
+          description: The maximum number of INVITEs in progress.
           format: int64
           type: integer
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         shed:
-          description: Part of new calls that is refused now at the most overloaded listener or connection, 0 to 1.
+          description: The fraction of new calls, from 0 to 1, being rejected on the most overloaded listener or connection.
           format: double
           type: number
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -2109,7 +2109,7 @@ components:
       additionalProperties: false
       properties:
         blocking:
-          description: Errors, and warnings that nobody has acknowledged by name.
+          description: The number of errors and unaccepted warnings.
           format: int64
           type: integer
         findings:
@@ -2117,7 +2117,7 @@ components:
             $ref: "#/components/schemas/Finding"
           type: array
         zone:
-          description: Of its cutover.
+          description: The cutover's time zone.
           type: string
       required:
         - findings
@@ -2143,7 +2143,7 @@ components:
       additionalProperties: false
       properties:
         level:
-          description: What is less than this is left out.
+          description: The minimum severity of messages to log.
           enum:
             - debug
             - info
@@ -2164,7 +2164,7 @@ components:
         source:
           type: string
         used:
-          description: Since 00:00 UTC.
+          description: Lookups made since 00:00 UTC.
           format: int64
           type: integer
       required:
@@ -2176,7 +2176,7 @@ components:
       additionalProperties: false
       properties:
         differs:
-          description: The record should take the value from the lookup.
+          description: True if the record should be updated with the value from the lookup.
           type: boolean
         lookup:
           type: string
@@ -2199,7 +2199,7 @@ components:
           description: Count the lookups without making them.
           type: boolean
         numbers:
-          description: E.164 numbers and ranges, "+12025550100 - +12025550109"; at most 100 numbers, or 10,000 in a dry run.
+          description: E.164 numbers and ranges, such as "+12025550100 - +12025550109". The limit is 100 numbers, or 10,000 in a dry run.
           examples:
             - - "+12025550100"
           items:
@@ -2210,7 +2210,7 @@ components:
             - array
             - "null"
         source:
-          description: One of lookups.sources; by default, the first that answers.
+          description: "A source name from lookups.sources. Default: the first source that responds."
           maxLength: 63
           type: string
       required:
@@ -2224,11 +2224,11 @@ components:
             $ref: "#/components/schemas/LookupBudget"
           type: array
         count:
-          description: How many of the numbers need a lookup. Toll-free numbers and those outside +1 do not.
+          description: How many of the numbers need a lookup. Toll-free numbers and numbers outside +1 are skipped.
           format: int64
           type: integer
         numbers:
-          description: In ascending order.
+          description: The results, sorted by number.
           items:
             $ref: "#/components/schemas/NumberLookup"
           type: array
@@ -2241,19 +2241,19 @@ components:
       additionalProperties: false
       properties:
         count:
-          description: How many there are.
+          description: The total number of lost records.
           format: int64
           type: integer
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         numbers:
-          description: In order of numbers. If more than 100,000 are lost, an arbitrary subset.
+          description: The lost records, sorted by number. If more than 100,000 are lost, this is an arbitrary subset.
           items:
             $ref: "#/components/schemas/LostRecord"
           type: array
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -2268,7 +2268,7 @@ components:
         customer_assignment:
           type: string
         deleted:
-          description: What was lost is the deletion of this number.
+          description: True if the lost change was the deletion of this number.
           type: boolean
         legacy_destination:
           description: The E.164 number or SIP URI that the legacy side calls.
@@ -2310,7 +2310,7 @@ components:
             - "+12025550143"
           type: string
         revision:
-          description: Microseconds of store time; send it as If-Match to write over this one and no other.
+          description: The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed.
           format: int64
           minimum: 0
           type: integer
@@ -2348,12 +2348,12 @@ components:
       additionalProperties: false
       properties:
         because:
-          description: Why it refused.
+          description: Why the edge rejected the change.
           type: string
         edge:
           type: string
         heartbeat:
-          description: Its last sign of life.
+          description: The time of the edge's last heartbeat.
           format: date-time
           type: string
       required:
@@ -2363,12 +2363,12 @@ components:
       additionalProperties: false
       properties:
         location:
-          description: Where, such as body.level.
+          description: The location of the error, such as body.level.
           examples:
             - body.level
           type: string
         message:
-          description: What is wrong there.
+          description: A description of the error.
           type: string
       required:
         - message
@@ -2377,19 +2377,19 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: An instant, or a wall time and its zone.
+          description: "The new time: an RFC 3339 timestamp, or a local time and time zone."
           examples:
             - 2026-03-03 10:00 America/Chicago
           maxLength: 100
           minLength: 1
           type: string
         digest:
-          description: Of the proposal as it was read; when it is another by now, nothing is done.
+          description: The digest of the reviewed proposal. The request fails if the proposal has changed since then.
           maxLength: 64
           minLength: 64
           type: string
         reason:
-          description: For the journal.
+          description: The reason to record in the journal.
           maxLength: 256
           type: string
       required:
@@ -2409,19 +2409,19 @@ components:
           format: date-time
           type: string
         latest:
-          description: The last calls, the latest first.
+          description: The most recent calls, newest first.
           items:
             $ref: "#/components/schemas/CallByTheWay"
           type: array
         network:
-          description: "Domain of the certificate that signed the calls, else domain or addresses of the asserted identity; left out when the calls do not say. other: all beyond the first few hundred that an edge has seen."
+          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. After an edge has seen a few hundred networks, it groups the rest as other.
           examples:
             - example.net
           type: string
         trunk:
           type: string
         way:
-          description: "old_provider: the losing provider still answers for the number and sends the call on. on_net: it may never have left the provider that brought it."
+          description: "How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may never have left the provider that delivered it."
           enum:
             - old_provider
             - forwarded
@@ -2444,7 +2444,7 @@ components:
             - cutoverctl arm c-7
           type: string
         for:
-          description: What it does, or when it is the right one.
+          description: What the command does, or when to use it.
           type: string
       required:
         - command
@@ -2457,7 +2457,7 @@ components:
           format: date-time
           type: string
         because:
-          description: Why the edge refused it.
+          description: Why the edge rejected the call.
           type: string
         call:
           type: string
@@ -2489,14 +2489,14 @@ components:
       additionalProperties: false
       properties:
         name:
-          description: "cutover_canceled: the event canceled an armed cutover; cutover_canceling: the edges have not confirmed that yet; messages_off: the order has a contact, and no message can be sent."
+          description: "The notice type. cutover_canceled: the event canceled an armed cutover. cutover_canceling: the edges have not confirmed the cancellation yet. messages_off: the order has a contact, but messages cannot be sent."
           enum:
             - cutover_canceled
             - cutover_canceling
             - messages_off
           type: string
         next:
-          description: The commands to run next, the usual one first.
+          description: Suggested next commands, with the most common first.
           items:
             $ref: "#/components/schemas/Next"
           type:
@@ -2512,17 +2512,17 @@ components:
       additionalProperties: false
       properties:
         dry_run:
-          description: Say what would be done, and do nothing.
+          description: Preview the change without applying it.
           type: boolean
         fields:
           additionalProperties:
             type: string
-          description: "By the words of a record; an empty value clears. A new number needs routing_authority, which an existing one never changes here: numbers change hands by a cutover."
+          description: The fields to set, by name. An empty value clears a field. routing_authority is required for a new number and cannot be changed here for an existing one; use a cutover instead.
           examples:
             - legacy_route: old
           type: object
         reason:
-          description: For the history and the journal.
+          description: The reason to record in the number's history and the journal.
           maxLength: 256
           type: string
       required:
@@ -2532,7 +2532,7 @@ components:
       additionalProperties: false
       properties:
         entries:
-          description: Of the journal, about these orders and their cutovers; the oldest first, at most a thousand.
+          description: Up to 1,000 journal entries for these orders and their cutovers, oldest first.
           items:
             $ref: "#/components/schemas/JournalEntry"
           type: array
@@ -2550,14 +2550,14 @@ components:
         alt_spid:
           type: string
         at:
-          description: When the source answered.
+          description: When the source responded.
           format: date-time
           type: string
         carrier:
-          description: The owner of the network.
+          description: The carrier that owns the serving network.
           type: string
         fields:
-          description: The descriptive fields of that record.
+          description: The record's informational fields, compared with the lookup.
           items:
             $ref: "#/components/schemas/LookupField"
           type:
@@ -2568,7 +2568,7 @@ components:
             - "+12025559000"
           type: string
         lrn_before_port:
-          description: As recorded for the number's open order.
+          description: The LRN before the port, as recorded for the number's open order.
           type: string
         ported_at:
           format: date-time
@@ -2583,7 +2583,7 @@ components:
         reseller:
           type: string
         revision:
-          description: Of the number's record, if it has one.
+          description: The revision of the number's record, if it has one.
           format: int64
           minimum: 0
           type: integer
@@ -2623,7 +2623,7 @@ components:
           minimum: 0
           type: integer
         warning:
-          description: The record names a route that is unknown or belongs to the other side.
+          description: Set if the record refers to a route that does not exist or belongs to the other side.
           type: string
       required:
         - public_number
@@ -2633,7 +2633,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: "There are more: ask for those after this one."
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         numbers:
           items:
@@ -2689,7 +2689,7 @@ components:
             - "+12025550143"
           type: string
         revision:
-          description: Microseconds of store time; send it as If-Match to write over this one and no other.
+          description: The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed.
           format: int64
           minimum: 0
           type: integer
@@ -2730,7 +2730,7 @@ components:
         reason:
           type: string
         revision:
-          description: Of the record when the change was requested; 0 if there was none. A later write voids the request.
+          description: The record's revision when the change was requested, or 0 if the record did not exist. Any later change to the record invalidates the request.
           format: int64
           minimum: 0
           type: integer
@@ -2746,14 +2746,14 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         requests:
           items:
             $ref: "#/components/schemas/NumberRequest"
           type: array
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -2763,7 +2763,7 @@ components:
       additionalProperties: false
       properties:
         count:
-          description: Messages and connections.
+          description: The number of messages and connections received.
           format: int64
           minimum: 0
           type: integer
@@ -2774,12 +2774,12 @@ components:
           format: date-time
           type: string
         profile:
-          description: "The shipped profile that fits what it sent: generic where no carrier is known by it. Absent for one that has not tried to call."
+          description: The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call.
           examples:
             - twilio
           type: string
         scans:
-          description: Of these, of programs known to scan.
+          description: How many of them came from known SIP scanners.
           format: int64
           minimum: 0
           type: integer
@@ -2788,7 +2788,7 @@ components:
             - 198.51.100.7
           type: string
         trunk:
-          description: "What to add to trunks: in the configuration if this source is a carrier of yours."
+          description: The entry to add under trunks in the configuration if this source is one of your carriers.
           examples:
             - "- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }"
           type: string
@@ -2803,14 +2803,14 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         offenders:
           items:
             $ref: "#/components/schemas/Offender"
           type: array
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -2823,15 +2823,15 @@ components:
           description: The order has not been submitted and may be incomplete.
           type: boolean
         from:
-          description: CARRIER:ORDER, as an import takes it.
+          description: The order in CARRIER:ORDER format, for use in an import.
           examples:
             - telnyx:f1486bae-f067-460c-ad43-73a92848f902
           type: string
         order:
-          description: The order that it was imported as.
+          description: The local order ID, if the order has been imported.
           type: string
         status:
-          description: The carrier's own status.
+          description: The status reported by the carrier.
           type: string
       required:
         - from
@@ -2841,14 +2841,14 @@ components:
       additionalProperties: false
       properties:
         errors:
-          description: One for each carrier whose orders could not be listed.
+          description: One error for each carrier whose orders could not be listed.
           items:
             type: string
           type:
             - array
             - "null"
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         orders:
           items:
@@ -2857,7 +2857,7 @@ components:
             - array
             - "null"
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -2870,51 +2870,51 @@ components:
           type: string
         carrier_order:
           $ref: "#/components/schemas/CarrierOrder"
-          description: Where it follows a carrier's.
+          description: The linked order at the carrier, if any.
         count:
-          description: Numbers in the order.
+          description: How many numbers the order contains.
           format: int64
           type: integer
         customer_assignment:
           type: string
         cutover:
-          description: The live one.
+          description: The ID of the order's active cutover.
           type: string
         details:
           $ref: "#/components/schemas/Details"
-          description: What people and carriers keep beside it; only where one order is asked for.
+          description: Additional details from operators and carriers. Included only when a single order is requested.
         document:
-          description: The whole order; only where one order is asked for.
+          description: The full order document. Included only when a single order is requested.
         due:
-          description: By that commitment.
+          description: The FOC date and time.
           format: date-time
           type: string
         exceptions:
-          description: Any of them freezes the order.
+          description: Open exceptions. The order cannot proceed until they are cleared.
           items:
             $ref: "#/components/schemas/OrderException"
           type:
             - array
             - "null"
         foc:
-          description: Version of the firm order commitment.
+          description: The version of the firm order commitment (FOC).
           type: string
         gaining_provider:
           type: string
         kind:
-          description: A switch is not a port, and is not listed.
+          description: The order type. A switch is not a port and does not appear in order lists.
           enum:
             - port_in
             - port_out
             - switch
           type: string
         loa:
-          description: Version of the letter of authorisation.
+          description: The version of the letter of authorization (LOA).
           type: string
         losing_provider:
           type: string
         messages:
-          description: What its customer was told, and is to be told.
+          description: Sent and pending messages to the customer.
           items:
             $ref: "#/components/schemas/OrderMessage"
           type:
@@ -2922,9 +2922,9 @@ components:
             - "null"
         next:
           $ref: "#/components/schemas/Next"
-          description: The usual next step. Absent for a closed order.
+          description: The suggested next step. Omitted for a closed order.
         notices:
-          description: Side effects of the request, and what the order cannot do; only for a single order.
+          description: Side effects of the request and limitations of the order. Included only when a single order is requested.
           items:
             $ref: "#/components/schemas/Notice"
           type:
@@ -2937,22 +2937,22 @@ components:
             - o-1007
           type: string
         parts:
-          description: Orders that were split from it.
+          description: Orders that were split from this one.
           items:
             type: string
           type:
             - array
             - "null"
         phase:
-          description: Of that cutover.
+          description: The phase of the active cutover.
           type: string
         port_out:
           $ref: "#/components/schemas/PortOut"
-          description: The request of another carrier for these numbers.
+          description: Another carrier's request to port out these numbers.
         porting_state:
           type: string
         revision:
-          description: Counts the edits.
+          description: The order's version, incremented on every edit.
           format: int64
           minimum: 0
           type: integer
@@ -2962,7 +2962,7 @@ components:
             - partial
           type: string
         zone:
-          description: In which people gave its times.
+          description: The time zone in which the order's times were entered.
           examples:
             - America/Chicago
           type: string
@@ -3002,37 +3002,37 @@ components:
       additionalProperties: false
       properties:
         add_numbers:
-          description: "Make records of numbers that have none: with the legacy side, as long as they are not ported."
+          description: Create missing number records. Numbers that have not ported yet are routed to the legacy side.
           type: boolean
         bulk:
-          description: "The order comes from a carrier's list: refuse it if one of its numbers is in another open order, and accept an unknown losing provider."
+          description: Marks the request as part of a bulk import. The order is rejected if any of its numbers is in another open order, and an unknown losing provider is allowed.
           type: boolean
         customer_assignment:
-          description: Left out, the number records say it, or the reference that the order has at the carrier.
+          description: "The customer. Default: the value in the number records, or else the customer reference on the carrier's order."
           maxLength: 256
           type: string
         dry_run:
-          description: Show it, and keep nothing.
+          description: Preview the import without saving anything.
           type: boolean
         from:
-          description: CARRIER:ORDER, the carrier as carriers.accounts names it, and its own number of the order.
+          description: The order to import, as CARRIER:ORDER. CARRIER is an account name from carriers.accounts, and ORDER is the carrier's order ID.
           examples:
             - telnyx:f1486bae-f067-460c-ad43-73a92848f902
           maxLength: 128
           minLength: 3
           type: string
         losing_provider:
-          description: Left out, the number records say it, or the carrier.
+          description: "The losing provider. Default: the value in the number records, or else the one reported by the carrier."
           maxLength: 256
           type: string
         order:
-          description: Name of the order here, or of one that is there and is to follow the carrier; left out, it is called CARRIER-ORDER.
+          description: "The ID for the new order, or the ID of an existing order to link to the carrier's order. Default: CARRIER-ORDER."
           examples:
             - o-1007
           maxLength: 64
           type: string
         take_numbers:
-          description: Give an order that is there already the list of numbers that the carrier has by now. Approvals of the old list count no more.
+          description: Replace the numbers of an existing order with the carrier's current list. This invalidates approvals for the old list.
           type: boolean
       required:
         - from
@@ -3041,14 +3041,14 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         orders:
           items:
             $ref: "#/components/schemas/Order"
           type: array
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -3058,7 +3058,7 @@ components:
       additionalProperties: false
       properties:
         due:
-          description: The date that it says.
+          description: The port date given in the message.
           format: date-time
           type: string
         made:
@@ -3073,17 +3073,17 @@ components:
             - done
           type: string
         problem:
-          description: Why it was not taken yet; it is repeated until it is.
+          description: Why delivery has failed so far. Delivery is retried until it succeeds.
           type: string
         state:
-          description: "dropped: overtaken before it was taken, as a date by another one."
+          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date."
           enum:
             - waiting
             - taken
             - dropped
           type: string
         taken:
-          description: When the receiver took it.
+          description: When the message was delivered.
           format: date-time
           type: string
         to:
@@ -3101,11 +3101,11 @@ components:
       additionalProperties: false
       properties:
         deadline:
-          description: Without all of them by then it is aborted.
+          description: The revision is aborted unless every edge acknowledges it by this time.
           format: date-time
           type: string
         differs:
-          description: The first instant at which an answer changes.
+          description: The earliest time at which the revision changes routing.
           format: date-time
           type: string
         id:
@@ -3117,11 +3117,11 @@ components:
         proposer:
           type: string
         since:
-          description: When it was committed.
+          description: When the revision was committed.
           format: date-time
           type: string
         waiting:
-          description: Edges that have not acknowledged it.
+          description: Edges that have not acknowledged the revision.
           items:
             type: string
           type:
@@ -3137,7 +3137,7 @@ components:
       additionalProperties: false
       properties:
         country:
-          description: The default_country of the trunks, if they agree.
+          description: The default_country of the trunks, if they all use the same one.
           examples:
             - US
           type: string
@@ -3146,16 +3146,16 @@ components:
       additionalProperties: false
       properties:
         add_cutover:
-          description: If the text has no cutover and the order has an FOC date, plan one for that time.
+          description: If the document has no cutover and the order has an FOC date, plan a cutover for that time.
           type: boolean
         create_records:
-          description: Create the missing number records of the order, on the legacy side.
+          description: Create any missing records for the order's numbers, routed to the legacy side.
           type: boolean
         dry_run:
-          description: Read and lint it, and keep nothing.
+          description: Parse and lint the document without saving anything.
           type: boolean
         text:
-          description: YAML, of which JSON is a part, with order, cutover or both, and zone for the wall times.
+          description: A YAML or JSON document with an order, a cutover, or both. Its zone key sets the time zone for local times.
           maxLength: 4194304
           minLength: 1
           type: string
@@ -3172,13 +3172,13 @@ components:
         lint:
           $ref: "#/components/schemas/Lint"
         new_records:
-          description: Number records that were created.
+          description: How many number records were created.
           format: int64
           type: integer
         order:
           $ref: "#/components/schemas/Order"
         result:
-          description: "reopened: the only change is that a canceled or settled cutover is planned again."
+          description: The result. reopened means that a canceled or settled cutover was planned again with no other changes.
           enum:
             - created
             - updated
@@ -3194,7 +3194,7 @@ components:
         cutover:
           $ref: "#/components/schemas/Cutover"
         skipped:
-          description: Numbers left out because they are on that side already.
+          description: How many numbers were skipped because they are already routed to that side.
           format: int64
           type: integer
       required:
@@ -3204,25 +3204,25 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When that was.
+          description: When the operator responded or proposed the release.
           format: date-time
           type: string
         by:
-          description: Who answered, or proposed the release.
+          description: The operator who responded or proposed the release.
           type: string
         carrier:
-          description: Ours, which was asked for the numbers.
+          description: Your carrier, which received the port-out request.
           examples:
             - telnyx
           type: string
         failed:
-          description: Why the carrier did not take the last answer.
+          description: Why the carrier did not accept the last response.
           type: string
         reason:
-          description: Of a refusal.
+          description: The reason for the rejection.
           type: string
         reasons:
-          description: With which the carrier accepts a refusal; only while there is none, and where one order is asked for.
+          description: The rejection reasons that the carrier accepts. Included only when a single order is requested and it has not been rejected.
           items:
             type: string
           type:
@@ -3232,16 +3232,16 @@ components:
           format: date-time
           type: string
         request:
-          description: Its name of the request.
+          description: The carrier's ID for the request.
           type: string
         review:
           $ref: "#/components/schemas/PortOutReview"
-          description: Only for requests that a carrier reported.
+          description: The submitted data, compared with the customer record. Included only for requests reported by a carrier.
         says:
-          description: "For people: where it stands, and what to do."
+          description: A human-readable status and next step.
           type: string
         state:
-          description: "open: nobody has answered; proposed: a release waits for a second person; lapsed: nobody answered in time; telling: answered, and the carrier does not have it yet; refused: the numbers stay; released: they go."
+          description: "The state of the request. open: awaiting a response. proposed: a release is awaiting a second person's approval. lapsed: the deadline passed with no response. telling: the response has not reached the carrier yet. refused: the port-out was rejected. released: the port-out was authorized."
           enum:
             - open
             - proposed
@@ -3251,12 +3251,12 @@ components:
             - released
           type: string
         support_key:
-          description: What its support asks for.
+          description: The reference number to give the carrier's support team.
           examples:
             - PO_764725
           type: string
         until:
-          description: Without an answer the carrier lets the numbers go then.
+          description: The response deadline. If there is no response by then, the carrier releases the numbers.
           format: date-time
           type: string
       required:
@@ -3282,7 +3282,7 @@ components:
             - lsr
           type: string
         result:
-          description: "For name, zip, account_number and pin. not_checked: the PIN on file changed after the request arrived."
+          description: The result of comparing name, zip, account_number or pin. not_checked means that the PIN on file changed after the request arrived.
           enum:
             - match
             - mismatch
@@ -3291,7 +3291,7 @@ components:
             - not_checked
           type: string
         sent:
-          description: Always omitted for the PIN.
+          description: The value that the gaining carrier submitted. Always omitted for the PIN.
           type: string
       required:
         - field
@@ -3300,18 +3300,18 @@ components:
       additionalProperties: false
       properties:
         carrier:
-          description: Ours, which was asked for the numbers.
+          description: Your carrier, which received the port-out request.
           examples:
             - telnyx
           maxLength: 128
           minLength: 1
           type: string
         gaining_provider:
-          description: Who wants the numbers.
+          description: The provider that is requesting the numbers.
           maxLength: 256
           type: string
         numbers:
-          description: E.164 numbers and ranges, "+12025550100 - +12025550199"; needed where there is no such order yet.
+          description: E.164 numbers and ranges, such as "+12025550100 - +12025550199". Required if the order does not exist yet.
           items:
             type: string
           maxItems: 100000
@@ -3319,18 +3319,18 @@ components:
             - array
             - "null"
         received:
-          description: Now when it is left out.
+          description: "When the request was received. Default: now."
           format: date-time
           type: string
         request:
-          description: Its name of the request.
+          description: The carrier's ID for the request.
           maxLength: 128
           type: string
         support_key:
           maxLength: 128
           type: string
         until:
-          description: "Until when the carrier waits for an answer: an instant, or a wall time and its zone. May be left out for a carrier that has published how long it waits."
+          description: "The response deadline: an RFC 3339 timestamp, or a local time and time zone. Optional if the carrier publishes a standard deadline."
           examples:
             - 2026-03-04 10:00 America/Chicago
           maxLength: 100
@@ -3342,7 +3342,7 @@ components:
       additionalProperties: false
       properties:
         customer_assignment:
-          description: Omitted if the numbers do not all belong to one customer; nothing is compared then.
+          description: The customer. Omitted if the numbers do not all belong to one customer, in which case no fields are compared.
           type: string
         fields:
           items:
@@ -3357,7 +3357,7 @@ components:
       additionalProperties: false
       properties:
         numbers:
-          description: Each number once for every carrier, by number.
+          description: One result for each number and carrier, sorted by number.
           items:
             $ref: "#/components/schemas/PortableNumber"
           type:
@@ -3370,11 +3370,11 @@ components:
       additionalProperties: false
       properties:
         carrier:
-          description: One of carriers.accounts. Left out, all that can be asked.
+          description: "An account name from carriers.accounts. Default: all accounts that support portability checks."
           maxLength: 128
           type: string
         numbers:
-          description: E.164 numbers and ranges, "+12025550100 - +12025550109"; at most 100 numbers.
+          description: E.164 numbers and ranges, such as "+12025550100 - +12025550109". The limit is 100 numbers.
           examples:
             - - "+12025550100"
           items:
@@ -3391,26 +3391,26 @@ components:
       additionalProperties: false
       properties:
         blocks:
-          description: What is known to keep it from moving.
+          description: Known issues that block the port.
           items:
             type: string
           type:
             - array
             - "null"
         brings:
-          description: What the customer has to bring.
+          description: Documents and information that the customer must provide.
           items:
             type: string
           type:
             - array
             - "null"
         carrier:
-          description: That would take the number over.
+          description: The prospective gaining carrier.
           examples:
             - telnyx
           type: string
         days:
-          description: That the losing provider takes at least.
+          description: The minimum number of days that the losing provider needs.
           format: int64
           type: integer
         number_type:
@@ -3420,7 +3420,7 @@ components:
             - toll_free
           type: string
         on_demand:
-          description: The carrier activates it when it is asked to.
+          description: Whether the carrier supports on-demand activation.
           type: boolean
         portable:
           enum:
@@ -3429,14 +3429,14 @@ components:
             - unknown
           type: string
         process:
-          description: By which the number moves.
+          description: The porting process that applies to the number.
           type: string
         public_number:
           examples:
             - "+12025550100"
           type: string
         served_by:
-          description: "Who has the number: the carrier's word, else the number record's."
+          description: The current provider, as reported by the carrier or else taken from the number record.
           examples:
             - North Telecom
           type: string
@@ -3453,13 +3453,13 @@ components:
         action:
           type: string
         approved_before_by:
-          description: Who approved it last, when it was another one than now.
+          description: The last approver, if the proposal has changed since that approval.
           type: string
         arms:
           description: The request or approval also arms the cutover.
           type: boolean
         changed_since:
-          description: What is different from what was approved then.
+          description: What has changed since the last approval.
           items:
             type: string
           type:
@@ -3473,43 +3473,43 @@ components:
         cutover:
           type: string
         details:
-          description: What a one-line summary must not leave out, such as an automatic rollback or accepted warnings.
+          description: Important details to show with a summary, such as an automatic rollback or accepted warnings.
           items:
             type: string
           type:
             - array
             - "null"
         digest:
-          description: Of numbers, papers, steps and revisions; an approval is bound to it.
+          description: A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest.
           type: string
         earliest:
-          description: How soon it takes force, such as 3s after it is accepted.
+          description: How soon the change takes effect, such as 3s after it is accepted.
           type: string
         from:
-          description: Who holds them now.
+          description: The side that the numbers are currently routed to.
           type: string
         hinders:
-          description: What keeps it from being done now, and what to do about it.
+          description: Problems that currently block the action, and how to fix them.
           items:
             type: string
           type: array
         numbers:
-          description: The first of them.
+          description: The first few affected numbers.
           items:
             type: string
           type: array
         says:
-          description: What changes, for people.
+          description: A human-readable description of the changes.
           items:
             type: string
           type: array
         steps:
-          description: The timeline afterwards; empty where the store finds the instant.
+          description: The routing timeline after the change. Empty if the time is determined when the change is accepted.
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
         to:
-          description: Who holds them afterwards.
+          description: The side that the numbers will be routed to.
           type: string
         warnings:
           description: Lint warnings that a request must accept.
@@ -3519,7 +3519,7 @@ components:
             - array
             - "null"
         zone:
-          description: Of its cutover.
+          description: The cutover's time zone.
           type: string
       required:
         - cutover
@@ -3537,33 +3537,33 @@ components:
       additionalProperties: false
       properties:
         because:
-          description: One stable word that says why.
+          description: A stable, machine-readable error code.
           examples:
             - wrong_role
           type: string
         detail:
-          description: What went wrong here, and what to do.
+          description: What went wrong and how to fix it.
           type: string
         errors:
-          description: Every mistake found, one by one.
+          description: The individual errors.
           items:
             $ref: "#/components/schemas/Mistake"
           type:
             - array
             - "null"
         status:
-          description: The HTTP status, again.
+          description: The HTTP status code.
           examples:
             - 403
           format: int64
           type: integer
         title:
-          description: The meaning of the status.
+          description: The HTTP status text.
           examples:
             - Forbidden
           type: string
         type:
-          description: Names the kind of problem; its end is because.
+          description: A URI that identifies the error type. It ends with the because value.
           examples:
             - tag:speakops.com,2026:sipedge:wrong_role
           format: uri
@@ -3581,10 +3581,10 @@ components:
         action:
           type: string
         approved_before_by:
-          description: Who approved it last, when it was another one than now.
+          description: The last approver, if the proposal has changed since that approval.
           type: string
         changed_since:
-          description: What is different from what was approved then.
+          description: What has changed since the last approval.
           items:
             type: string
           type:
@@ -3596,39 +3596,39 @@ components:
         cutover:
           type: string
         digest:
-          description: Of numbers, papers, steps and revisions; an approval is bound to it.
+          description: A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest.
           type: string
         earliest:
-          description: How soon it takes force, such as 3s after it is accepted.
+          description: How soon the change takes effect, such as 3s after it is accepted.
           type: string
         from:
-          description: Who holds them now.
+          description: The side that the numbers are currently routed to.
           type: string
         hinders:
-          description: What keeps it from being done now, and what to do about it.
+          description: Problems that currently block the action, and how to fix them.
           items:
             type: string
           type: array
         numbers:
-          description: The first of them.
+          description: The first few affected numbers.
           items:
             type: string
           type: array
         says:
-          description: What changes, for people.
+          description: A human-readable description of the changes.
           items:
             type: string
           type: array
         steps:
-          description: The timeline afterwards; empty where the store finds the instant.
+          description: The routing timeline after the change. Empty if the time is determined when the change is accepted.
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
         to:
-          description: Who holds them afterwards.
+          description: The side that the numbers will be routed to.
           type: string
         zone:
-          description: Of its cutover.
+          description: The cutover's time zone.
           type: string
       required:
         - cutover
@@ -3646,32 +3646,32 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: The instant; left out, now.
+          description: "The time of the call. Default: now."
           format: date-time
           type: string
         caller:
-          description: The caller, for the loop guard.
+          description: The caller ID, used for loop detection.
           maxLength: 64
           type: string
         forced:
-          description: A test override, as a trunk trusted for it would send.
+          description: Simulate a test override from a trunk with trust.test_override.
           enum:
             - legacy
             - speakops
             - ""
           type: string
         number:
-          description: The called number, in E.164 or as the trunk's callers dial it.
+          description: The called number, in E.164 format or as dialed on the trunk.
           examples:
             - "+12025550143"
           maxLength: 64
           minLength: 1
           type: string
         psap:
-          description: An emergency call-back, from a trunk trusted for it.
+          description: Simulate a PSAP callback from a trunk with trust.psap_callback.
           type: boolean
         trunk:
-          description: The trunk the call comes on; without one, what is decided is the same, and the SIP code is that of the profile generic.
+          description: The inbound trunk. If omitted, the decision is the same, but the SIP response code comes from the generic profile.
           maxLength: 128
           type: string
       required:
@@ -3693,7 +3693,7 @@ components:
       additionalProperties: false
       properties:
         degraded:
-          description: What is not as it should be, and stops no call.
+          description: Problems that do not prevent the edge from handling calls.
           items:
             $ref: "#/components/schemas/Reason"
           type:
@@ -3702,7 +3702,7 @@ components:
         ready:
           type: boolean
         reasons:
-          description: Why it should get no calls now.
+          description: Why the edge is not ready for calls.
           items:
             $ref: "#/components/schemas/Reason"
           type:
@@ -3715,7 +3715,7 @@ components:
       additionalProperties: false
       properties:
         absent:
-          description: Deletions of what is not there.
+          description: Deletions skipped because the record does not exist.
           format: int64
           type: integer
         created:
@@ -3725,10 +3725,10 @@ components:
           format: int64
           type: integer
         more:
-          description: "There were more than are written at once: ask again."
+          description: True if more lost records remain. Repeat the request to write them.
           type: boolean
         overruled:
-          description: The store holds a newer record; it stays.
+          description: Records skipped because Redis has a newer version.
           format: int64
           type: integer
         updated:
@@ -3750,7 +3750,7 @@ components:
             - table_age
           type: string
         detail:
-          description: For those who may look, since it may name hosts; for anybody where it names none.
+          description: A human-readable explanation. Details that may include host names require the viewer role.
           type: string
       required:
         - because
@@ -3768,7 +3768,7 @@ components:
             $ref: "#/components/schemas/FieldChange"
           type: array
         outcome:
-          description: "unrecorded: an earlier release wrote it, or its entry is no longer kept."
+          description: The type of change. unrecorded means that an earlier release made the change or that its history entry has expired.
           enum:
             - created
             - updated
@@ -3782,16 +3782,16 @@ components:
           minimum: 0
           type: integer
         source:
-          description: The file or cutover.
+          description: The file or cutover that the change came from.
           type: string
         text:
-          description: A summary in one line.
+          description: A one-line summary.
           type: string
         via:
-          description: api, console, cli, import, reconcile, reapply, restore, order or settling.
+          description: "How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."
           type: string
         who:
-          description: The name of a token, or user@host for sipedge numbers.
+          description: The token name, or user@host for changes made with sipedge numbers.
           type: string
       required:
         - at
@@ -3804,7 +3804,7 @@ components:
       additionalProperties: false
       properties:
         changes:
-          description: Oldest first.
+          description: The changes, oldest first.
           items:
             $ref: "#/components/schemas/RecordChange"
           type: array
@@ -3815,18 +3815,18 @@ components:
       additionalProperties: false
       properties:
         reason:
-          description: One that the carrier accepts; the order lists them.
+          description: A rejection reason that the carrier accepts. The order lists the valid reasons.
           examples:
             - pin_wrong
           maxLength: 64
           minLength: 1
           type: string
         text:
-          description: For the carrier, beside the reason.
+          description: An additional explanation for the carrier.
           maxLength: 500
           type: string
         told:
-          description: The carrier has been told by other means. Needed where this fleet has no access to the carrier's API.
+          description: Set if you have already notified the carrier another way. Required if the carrier's API is not configured.
           type: boolean
       required:
         - reason
@@ -3840,7 +3840,7 @@ components:
         by:
           type: string
         digest:
-          description: Of the proposal it is good for.
+          description: The digest of the proposal that was rehearsed.
           type: string
         edges:
           items:
@@ -3870,7 +3870,7 @@ components:
       additionalProperties: false
       properties:
         calls:
-          description: How the test calls went.
+          description: The results of the test calls.
           items:
             type: string
           type:
@@ -3879,14 +3879,14 @@ components:
         edge:
           type: string
         probes:
-          description: Gateways that did not answer.
+          description: Gateways that did not respond to a probe.
           items:
             type: string
           type:
             - array
             - "null"
         right:
-          description: Answers as planned, of all numbers at T-1s, T and T+1s.
+          description: How many routing decisions matched the plan. Each number is checked one second before, at, and one second after the flip.
           format: int64
           type: integer
         wrong:
@@ -3901,11 +3901,11 @@ components:
       additionalProperties: false
       properties:
         text:
-          description: For the journal.
+          description: A note to record in the journal.
           maxLength: 500
           type: string
         told:
-          description: As for a refusal.
+          description: Set if you have already notified the carrier another way. Required if the carrier's API is not configured.
           type: boolean
       type: object
     Reloaded:
@@ -3914,7 +3914,7 @@ components:
         reloaded:
           type: boolean
         wait_for_restart:
-          description: Keys that have changed since the edge started, and are read only then.
+          description: Changed keys that take effect only after a restart.
           items:
             type: string
           type:
@@ -3941,7 +3941,7 @@ components:
         fields:
           additionalProperties:
             type: string
-          description: As for set-number.
+          description: The fields to set, in the same format as for set-number.
           type: object
         reason:
           maxLength: 256
@@ -3953,18 +3953,18 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When the backup was made.
+          description: When the backup was created.
           format: date-time
           type: string
         committed:
-          description: The revision that was in force.
+          description: The revision that was in effect.
         generation:
-          description: Of the store that was backed up.
+          description: The generation of the Redis data that was backed up.
           format: int64
           minimum: 0
           type: integer
         journal:
-          description: Its last journal entry and that entry's hash.
+          description: The last journal entry in the backup, and its hash.
           maxLength: 128
           type: string
       required:
@@ -3976,7 +3976,7 @@ components:
       additionalProperties: false
       properties:
         chain:
-          description: "restored: the store has none. replaced: the store has one without cutovers, begun since. kept: edges still have the chain of the backup, or what followed it. resumed: it was restored from this backup before, and the rest follows."
+          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an earlier restore of this backup is continued."
           enum:
             - restored
             - replaced
@@ -3984,7 +3984,7 @@ components:
             - resumed
           type: string
         says:
-          description: The same for people.
+          description: A human-readable summary.
           type: string
       required:
         - chain
@@ -3994,7 +3994,7 @@ components:
       additionalProperties: false
       properties:
         kept:
-          description: The store has one of that name.
+          description: Documents skipped because Redis already has one with the same ID.
           format: int64
           type: integer
         written:
@@ -4017,12 +4017,12 @@ components:
       additionalProperties: false
       properties:
         differ:
-          description: Those of them that another side holds than in the backup.
+          description: Skipped records whose routing_authority differs from the backup.
           items:
             $ref: "#/components/schemas/DifferentSide"
           type: array
         kept:
-          description: The store or this edge has a newer record.
+          description: Records skipped because Redis or this edge has a newer version.
           format: int64
           type: integer
         written:
@@ -4060,10 +4060,10 @@ components:
             - array
             - "null"
         last:
-          description: Nothing follows.
+          description: True for the final request of a restore.
           type: boolean
         lists:
-          description: Numbers of live cutovers, a line each.
+          description: The number lists of active cutovers, with one number per line.
           items:
             contentEncoding: base64
             type: string
@@ -4071,7 +4071,7 @@ components:
             - array
             - "null"
         revision:
-          description: The one that was in force when the backup was made.
+          description: The revision that was in effect when the backup was created.
           type: string
       required:
         - revision
@@ -4091,7 +4091,7 @@ components:
       additionalProperties: false
       properties:
         rows:
-          description: As numbers export --revisions writes them to a .jsonl file.
+          description: Number records in the JSON Lines format of sipedge numbers export --revisions.
           type: string
       required:
         - rows
@@ -4106,7 +4106,7 @@ components:
           minimum: 0
           type: integer
         since:
-          description: When it was committed.
+          description: When the revision was committed.
           format: date-time
           type: string
       required:
@@ -4117,13 +4117,13 @@ components:
       additionalProperties: false
       properties:
         all:
-          description: Select without any other condition.
+          description: Select all items.
           type: boolean
         customer:
           maxLength: 256
           type: string
         due:
-          description: today, tomorrow or a date, in the time zone of each item.
+          description: "The due date in each item's time zone: today, tomorrow or YYYY-MM-DD."
           examples:
             - "2026-03-03"
           maxLength: 10
@@ -4195,11 +4195,11 @@ components:
           format: int64
           type: integer
         busy:
-          description: "Reached, and not answered: busy, declined, no answer, or given up while it rang."
+          description: "Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."
           format: int64
           type: integer
         dark:
-          description: Why no call gets through there; left out while one does.
+          description: Why calls to this side are failing. Omitted while calls succeed.
           type: string
         failed:
           format: int64
@@ -4219,15 +4219,15 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When it was seen; left out, now.
+          description: "When the signal was observed. Default: now."
           format: date-time
           type: string
         call:
-          description: Where to look it up.
+          description: A reference for looking up the call.
           maxLength: 256
           type: string
         forwarded:
-          description: The call went through somebody's forwarding.
+          description: Whether the call was forwarded.
           type: boolean
         kind:
           enum:
@@ -4236,14 +4236,14 @@ components:
             - native_ingress
           type: string
         lrn:
-          description: The rn of a call, in E.164; left out when it was dipped and not ported.
+          description: The call's routing number (rn) in E.164 format. Omit it if the LNP dip showed that the number is not ported.
           maxLength: 32
           type: string
         on_net:
-          description: The call never left the gaining provider.
+          description: Whether the call stayed within the gaining provider's network.
           type: boolean
         originator:
-          description: The network a call came from; wanted of all but provider_webhook.
+          description: The network that originated the call. Required for every kind except provider_webhook.
           maxLength: 256
           type: string
         public_number:
@@ -4253,7 +4253,7 @@ components:
           minLength: 1
           type: string
         source:
-          description: Which provider says so.
+          description: The provider that reported the signal.
           maxLength: 128
           type: string
       required:
@@ -4264,7 +4264,7 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: "True: there is no chain anywhere that this store should have."
+          description: Set to true to confirm that there is no existing chain that should be restored to this Redis.
           type: boolean
         reason:
           maxLength: 256
@@ -4306,21 +4306,21 @@ components:
       additionalProperties: false
       properties:
         calls:
-          description: What became of them on each side, within the last minute.
+          description: Call results for each side over the last minute.
           items:
             $ref: "#/components/schemas/SideCalls"
           type:
             - array
             - "null"
         clock_error_seconds:
-          description: How wrong store time may be here, either way.
+          description: The maximum error, in either direction, of this edge's estimate of Redis time.
           format: double
           type: number
         config:
-          description: Digest or path of the configuration in force.
+          description: The digest or path of the active configuration.
           type: string
         config_loaded:
-          description: When it took force.
+          description: When the configuration was loaded.
           format: date-time
           type: string
         dialogs:
@@ -4333,11 +4333,11 @@ components:
             - edge-1
           type: string
         held:
-          description: Of these, waiting for the clock.
+          description: INVITEs in progress that are held because of clock uncertainty.
           format: int64
           type: integer
         in_flight:
-          description: INVITEs without a final answer.
+          description: INVITEs that are waiting for a final response.
           format: int64
           type: integer
         listeners:
@@ -4348,11 +4348,11 @@ components:
           format: int64
           type: integer
         override_count:
-          description: Overrides that have not expired.
+          description: The number of unexpired overrides.
           format: int64
           type: integer
         overrides:
-          description: The 20 of them that end first.
+          description: The 20 overrides that expire soonest.
           items:
             $ref: "#/components/schemas/NumberRecord"
           type:
@@ -4363,7 +4363,7 @@ components:
           minimum: 0
           type: integer
         records_error:
-          description: Why records are not written now.
+          description: Why call records cannot currently be written.
           type: string
         records_lost:
           format: int64
@@ -4373,7 +4373,7 @@ components:
           format: date-time
           type: string
         table_age_seconds:
-          description: Since the store last confirmed the table; a year stands for never.
+          description: The time since the number table was last synced with Redis. A value of one year means that it has never synced.
           format: double
           type: number
         version:
@@ -4443,7 +4443,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: "Default: as soon as it is armed."
+          description: "When to switch. Default: as soon as the cutover is armed."
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -4453,7 +4453,7 @@ components:
           maxLength: 256
           type: string
         numbers:
-          description: Numbers and ranges.
+          description: Phone numbers and number ranges.
           items:
             type: string
           maxItems: 100000
@@ -4481,29 +4481,29 @@ components:
         because:
           type: string
         call:
-          description: For its ladder.
+          description: The call's ID, for getting its ladder.
           type: string
         code:
-          description: The final response; left out when none came.
+          description: The final SIP response code. Omitted if there was no final response.
           format: int64
           type: integer
         gateway:
           type: string
         heard:
-          description: The other end was heard, and not only silence.
+          description: Whether audio other than silence was received from the far end.
           type: boolean
         problems:
-          description: What to look at.
+          description: Problems detected during the call.
           items:
             type: string
           type: array
         public_number:
           type: string
         routing_authority:
-          description: Which side got it; left out where the edge does not tell the test trunk (trust.diagnostics).
+          description: The side that received the call. Omitted unless the test trunk has trust.diagnostics enabled.
           type: string
         setup_ms:
-          description: From the INVITE to the final response.
+          description: The time from the INVITE to the final response, in milliseconds.
           format: int64
           type: integer
       required:
@@ -4517,7 +4517,7 @@ components:
       additionalProperties: false
       properties:
         routing_authority:
-          description: Forces the call to this side; left out, the edge decides as for any call.
+          description: "Force the call to this side. Default: normal routing."
           enum:
             - legacy
             - speakops
@@ -4530,11 +4530,11 @@ components:
           format: int64
           type: integer
         concurrent:
-          description: Of so many; absent for no limit.
+          description: The concurrent call limit. Omitted if unlimited.
           format: int64
           type: integer
         cps:
-          description: Calls per second; absent for no limit.
+          description: The calls-per-second limit. Omitted if unlimited.
           format: double
           type: number
         profile:
@@ -4554,7 +4554,7 @@ components:
             - twilio-us
           type: string
         up:
-          description: Calls that hold a place.
+          description: Active calls that count toward the limit.
           format: int64
           type: integer
       required:
@@ -4566,10 +4566,10 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
         trunks:
@@ -4583,7 +4583,7 @@ components:
       additionalProperties: false
       properties:
         by:
-          description: Who made it.
+          description: The operator who created the link.
           type: string
         cutover:
           type: string
@@ -4592,7 +4592,7 @@ components:
             - K7QX2M
           type: string
         secret:
-          description: "Only in the answer that makes it: the link is /console/look/SECRET on any edge."
+          description: Returned only when the link is created. The link is /console/look/SECRET on any edge.
           type: string
         until:
           format: date-time
@@ -4611,10 +4611,10 @@ components:
             $ref: "#/components/schemas/ViewLink"
           type: array
         next:
-          description: Pass this as after to get the next page. Absent on the last page.
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         total:
-          description: Items that match the filter, on all pages. Only in a paged response.
+          description: The total number of matching items across all pages. Included only in paginated responses.
           format: int64
           type: integer
       required:
@@ -4625,15 +4625,15 @@ components:
       properties:
         after:
           $ref: "#/components/schemas/WatchedCalls"
-          description: Customers' calls on the new side.
+          description: Customer calls on the new side.
         because:
-          description: Why the numbers did not go back by themselves.
+          description: Why the automatic rollback did not happen.
           type: string
         before:
           $ref: "#/components/schemas/WatchedCalls"
-          description: "Customers' calls on the old side: in the same hours of the same weekday of four earlier weeks, and in the two hours before the flip where these were fewer than 20."
+          description: Baseline customer calls on the old side, from the same weekday and hours in the previous four weeks. If there were fewer than 20, the two hours before the flip are also included.
         finding:
-          description: "worse: customers' calls fail more often than before; one_edge, broken: test calls fail on some, on most edges; not_everywhere: test calls by a carrier do not come here."
+          description: "The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."
           enum:
             - too_few_calls
             - works
@@ -4643,14 +4643,14 @@ components:
             - not_everywhere
           type: string
         judged:
-          description: When the figures were taken.
+          description: When the statistics were collected.
           format: date-time
           type: string
         over:
-          description: The watch has ended, so the finding does not describe the present.
+          description: Monitoring has ended, so the finding may be out of date.
           type: boolean
         rollback:
-          description: What the plan's rollback.auto does; left out when the plan has none.
+          description: The state of the automatic rollback. Omitted if the plan does not set rollback.auto.
           enum:
             - allowed
             - acts
@@ -4660,7 +4660,7 @@ components:
         says:
           type: string
         since:
-          description: When that was found.
+          description: When this finding was first reported.
           format: date-time
           type: string
         tests:
@@ -4670,10 +4670,10 @@ components:
             - array
             - "null"
         unsure:
-          description: Recent calls have failed, which may be chance. The finding is not works then.
+          description: Recent calls have failed, but too few to be conclusive. The finding is never works while this is set.
           type: boolean
         until:
-          description: It is watched until then.
+          description: When monitoring ends.
           format: date-time
           type: string
       required:
@@ -4690,7 +4690,7 @@ components:
       properties:
         by_carrier:
           $ref: "#/components/schemas/CarrierTests"
-          description: Left out where no carrier is configured, or the plan asks for none.
+          description: Test calls placed through a carrier. Omitted if no test carrier is configured or the plan does not request them.
         calls:
           format: int64
           type: integer
@@ -4700,10 +4700,10 @@ components:
           format: int64
           type: integer
         last:
-          description: What was wrong with the last one that failed.
+          description: The error from the most recent failed test call.
           type: string
         uncalled:
-          description: Why this edge places none.
+          description: Why this edge is not placing test calls.
           type: string
       required:
         - edge
@@ -4716,18 +4716,18 @@ components:
           format: int64
           type: integer
         busy:
-          description: Reached, and not answered.
+          description: Calls that reached the destination but were not answered.
           format: int64
           type: integer
         failed:
           format: int64
           type: integer
         one_way:
-          description: Answered, and one end was not heard.
+          description: Answered calls with one-way audio.
           format: int64
           type: integer
         short:
-          description: Answered, and over within seconds.
+          description: Answered calls that ended within a few seconds.
           format: int64
           type: integer
       required:
@@ -4743,11 +4743,11 @@ components:
       type: object
   securitySchemes:
     token:
-      description: "A token of admin.tokens, made by `sipedge token`. Roles: viewer looks, operator changes, approver approves too. While no token is configured, this machine may look without one."
+      description: A token created with `sipedge token` and listed in admin.tokens. A viewer can read, an operator can also make changes, and an approver can also approve them. If no tokens are configured, read-only requests from localhost are allowed without one.
       scheme: bearer
       type: http
 info:
-  description: What one edge shows, and what may be changed on it. Every error is application/problem+json (RFC 9457); because is one stable word, detail says what to do.
+  description: "Monitor and manage an edge, its numbers, port orders and cutovers. Errors are returned as application/problem+json (RFC 9457): the because field is a stable error code, and the detail field explains how to fix the error."
   title: sipedge admin API
   version: dev
 openapi: 3.1.0
@@ -4774,7 +4774,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
           description: Internal Server Error
-      summary: Does the process live?
+      summary: Check whether the process is alive
       tags:
         - health
   /readyz:
@@ -4805,12 +4805,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Readiness"
           description: Not ready
-      summary: Should this edge get calls? 503 and the reasons when not
+      summary: Check whether the edge is ready for calls; returns 503 with reasons if it is not
       tags:
         - health
   /v1/backup:
     get:
-      description: Number records, orders, plans, approvals, the chain of revisions and the journal. cutoverctl restore takes it in again.
+      description: The file contains number records, orders, plans, approvals, the revision chain and the journal. Restore it with cutoverctl restore.
       operationId: get-backup
       responses:
         "200":
@@ -4820,7 +4820,7 @@ paths:
                 contentMediaType: application/octet-stream
                 format: binary
                 type: string
-          description: The file
+          description: The backup file
         "401":
           content:
             application/problem+json:
@@ -4854,15 +4854,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: All that the fleet shares, as one file
+      summary: Download a backup of the fleet's shared data
       tags:
         - backup
   /v1/batches:
     post:
-      description: Each cutover is checked and reported separately. All routing changes are made in one revision. Approving requires the approver role.
+      description: Each cutover is checked and reported separately. All routing changes are applied atomically. Approving requires the approver role.
       operationId: run-batch
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -4926,7 +4926,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Run an action on many cutovers
+      summary: Run an action on multiple cutovers
       tags:
         - cutovers
   /v1/batches/preview:
@@ -4990,7 +4990,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: Preview an action on many cutovers
+      summary: Preview an action on multiple cutovers
       tags:
         - cutovers
   /v1/build:
@@ -5030,19 +5030,19 @@ paths:
       security:
         - token:
             - operator
-      summary: What this program was built from
+      summary: Get build information
       tags:
         - debug
   /v1/calls:
     get:
       operationId: list-calls
       parameters:
-        - description: "Public number or caller: the whole with +, or the last digits."
+        - description: "The public number or caller ID: a full number starting with +, or its last digits."
           explode: false
           in: query
           name: number
           schema:
-            description: "Public number or caller: the whole with +, or the last digits."
+            description: "The public number or caller ID: a full number starting with +, or its last digits."
             maxLength: 32
             type: string
         - explode: false
@@ -5051,12 +5051,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: That answered, or was tried last.
+        - description: The gateway that answered or was tried last.
           explode: false
           in: query
           name: gateway
           schema:
-            description: That answered, or was tried last.
+            description: The gateway that answered or was tried last.
             maxLength: 128
             type: string
         - explode: false
@@ -5065,39 +5065,39 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: Where they went; none were refused by the edge.
+        - description: The side that calls were routed to. Use none for calls that the edge rejected.
           explode: false
           in: query
           name: routing_authority
           schema:
-            description: Where they went; none were refused by the edge.
+            description: The side that calls were routed to. Use none for calls that the edge rejected.
             enum:
               - legacy
               - speakops
               - none
             type: string
-        - description: "Final response: 486, or 4xx."
+        - description: A final response code, such as 486, or a class, such as 4xx.
           explode: false
           in: query
           name: code
           schema:
-            description: "Final response: 486, or 4xx."
+            description: A final response code, such as 486, or a class, such as 4xx.
             pattern: ^([1-6][0-9][0-9]|[1-6]xx|)$
             type: string
-        - description: Why it was decided as it was.
+        - description: The reason code of the routing decision.
           explode: false
           in: query
           name: because
           schema:
-            description: Why it was decided as it was.
+            description: The reason code of the routing decision.
             maxLength: 64
             type: string
-        - description: What became of it.
+        - description: The call outcome.
           explode: false
           in: query
           name: outcome
           schema:
-            description: What became of it.
+            description: The call outcome.
             maxLength: 64
             type: string
         - explode: false
@@ -5111,34 +5111,34 @@ paths:
               - failed
               - refused
             type: string
-        - description: Only failed and refused ones.
+        - description: Return only failed and rejected calls.
           explode: false
           in: query
           name: failed
           schema:
-            description: Only failed and refused ones.
+            description: Return only failed and rejected calls.
             type: boolean
-        - description: Only calls of test trunks.
+        - description: Return only calls from test trunks.
           explode: false
           in: query
           name: test
           schema:
-            description: Only calls of test trunks.
+            description: Return only calls from test trunks.
             type: boolean
-        - description: Begun at this instant or later.
+        - description: Return only calls that started at or after this time.
           explode: false
           in: query
           name: since
           schema:
-            description: Begun at this instant or later.
+            description: Return only calls that started at or after this time.
             format: date-time
             type: string
-        - description: Begun before.
+        - description: Return only calls that started before this time.
           explode: false
           in: query
           name: until
           schema:
-            description: Begun before.
+            description: Return only calls that started before this time.
             format: date-time
             type: string
         - explode: false
@@ -5150,24 +5150,24 @@ paths:
             maximum: 10000
             minimum: 1
             type: integer
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
       responses:
@@ -5210,20 +5210,20 @@ paths:
       security:
         - token:
             - viewer
-      summary: Calls of late, the latest first
+      summary: List recent calls, newest first
       tags:
         - calls
   /v1/calls/live:
     get:
-      description: Events of kind call have a Call as data; one of kind gap says how many were left out because they came too fast.
+      description: A call event is sent with each final response and contains a Call object. A gap event reports how many calls were skipped because the client could not keep up.
       operationId: follow-calls
       parameters:
-        - description: "Public number or caller: the whole with +, or the last digits."
+        - description: "The public number or caller ID: a full number starting with +, or its last digits."
           explode: false
           in: query
           name: number
           schema:
-            description: "Public number or caller: the whole with +, or the last digits."
+            description: "The public number or caller ID: a full number starting with +, or its last digits."
             maxLength: 32
             type: string
         - explode: false
@@ -5232,12 +5232,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: That answered, or was tried last.
+        - description: The gateway that answered or was tried last.
           explode: false
           in: query
           name: gateway
           schema:
-            description: That answered, or was tried last.
+            description: The gateway that answered or was tried last.
             maxLength: 128
             type: string
         - explode: false
@@ -5246,39 +5246,39 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: Where they went; none were refused by the edge.
+        - description: The side that calls were routed to. Use none for calls that the edge rejected.
           explode: false
           in: query
           name: routing_authority
           schema:
-            description: Where they went; none were refused by the edge.
+            description: The side that calls were routed to. Use none for calls that the edge rejected.
             enum:
               - legacy
               - speakops
               - none
             type: string
-        - description: "Final response: 486, or 4xx."
+        - description: A final response code, such as 486, or a class, such as 4xx.
           explode: false
           in: query
           name: code
           schema:
-            description: "Final response: 486, or 4xx."
+            description: A final response code, such as 486, or a class, such as 4xx.
             pattern: ^([1-6][0-9][0-9]|[1-6]xx|)$
             type: string
-        - description: Why it was decided as it was.
+        - description: The reason code of the routing decision.
           explode: false
           in: query
           name: because
           schema:
-            description: Why it was decided as it was.
+            description: The reason code of the routing decision.
             maxLength: 64
             type: string
-        - description: What became of it.
+        - description: The call outcome.
           explode: false
           in: query
           name: outcome
           schema:
-            description: What became of it.
+            description: The call outcome.
             maxLength: 64
             type: string
         - explode: false
@@ -5292,34 +5292,34 @@ paths:
               - failed
               - refused
             type: string
-        - description: Only failed and refused ones.
+        - description: Return only failed and rejected calls.
           explode: false
           in: query
           name: failed
           schema:
-            description: Only failed and refused ones.
+            description: Return only failed and rejected calls.
             type: boolean
-        - description: Only calls of test trunks.
+        - description: Return only calls from test trunks.
           explode: false
           in: query
           name: test
           schema:
-            description: Only calls of test trunks.
+            description: Return only calls from test trunks.
             type: boolean
-        - description: Begun at this instant or later.
+        - description: Return only calls that started at or after this time.
           explode: false
           in: query
           name: since
           schema:
-            description: Begun at this instant or later.
+            description: Return only calls that started at or after this time.
             format: date-time
             type: string
-        - description: Begun before.
+        - description: Return only calls that started before this time.
           explode: false
           in: query
           name: until
           schema:
-            description: Begun before.
+            description: Return only calls that started before this time.
             format: date-time
             type: string
         - explode: false
@@ -5337,7 +5337,7 @@ paths:
             text/event-stream:
               schema:
                 $ref: "#/components/schemas/Call"
-          description: Events, until the client hangs up
+          description: An event stream that stays open until the client disconnects
         "401":
           content:
             application/problem+json:
@@ -5377,19 +5377,19 @@ paths:
       security:
         - token:
             - viewer
-      summary: Calls as their final responses go out, by server-sent events
+      summary: Stream calls as server-sent events
       tags:
         - calls
   /v1/calls/{call}/ladder:
     get:
       operationId: get-ladder
       parameters:
-        - description: The call's name, or the beginning of it.
+        - description: The call's ID on this edge, or a unique prefix of it.
           in: path
           name: call
           required: true
           schema:
-            description: The call's name, or the beginning of it.
+            description: The call's ID on this edge, or a unique prefix of it.
             maxLength: 24
             minLength: 6
             pattern: ^[0-9a-f]+$
@@ -5440,19 +5440,19 @@ paths:
       security:
         - token:
             - viewer
-      summary: What crossed the wire for a call, message by message, with the decisions between
+      summary: Get a call's SIP ladder and routing decisions
       tags:
         - calls
   /v1/calls/{call}/messages:
     get:
       operationId: get-messages
       parameters:
-        - description: The call's name, or the beginning of it.
+        - description: The call's ID on this edge, or a unique prefix of it.
           in: path
           name: call
           required: true
           schema:
-            description: The call's name, or the beginning of it.
+            description: The call's ID on this edge, or a unique prefix of it.
             maxLength: 24
             minLength: 6
             pattern: ^[0-9a-f]+$
@@ -5503,19 +5503,19 @@ paths:
       security:
         - token:
             - operator
-      summary: A call's ladder with the text of its messages; what authenticates somebody or opens media is blotted out
+      summary: Get a call's SIP ladder with full messages; credentials and media keys are redacted
       tags:
         - calls
   /v1/calls/{call}/pcap:
     get:
       operationId: get-pcap
       parameters:
-        - description: The call's name, or the beginning of it.
+        - description: The call's ID on this edge, or a unique prefix of it.
           in: path
           name: call
           required: true
           schema:
-            description: The call's name, or the beginning of it.
+            description: The call's ID on this edge, or a unique prefix of it.
             maxLength: 24
             minLength: 6
             pattern: ^[0-9a-f]+$
@@ -5528,7 +5528,7 @@ paths:
                 contentMediaType: application/octet-stream
                 format: binary
                 type: string
-          description: The file
+          description: The pcapng file
         "401":
           content:
             application/problem+json:
@@ -5568,7 +5568,7 @@ paths:
       security:
         - token:
             - operator
-      summary: A call's messages as a pcapng file, as Wireshark reads it
+      summary: Download a call's SIP messages as a pcapng file for Wireshark
       tags:
         - calls
   /v1/carriers/check:
@@ -5626,39 +5626,39 @@ paths:
       security:
         - token:
             - operator
-      summary: Verify credentials, order parsing and webhook setup of carrier accounts, without changing anything
+      summary: Check the credentials, order parsing and webhook setup of carrier accounts (read-only)
       tags:
         - orders
   /v1/carriers/orders:
     post:
       operationId: list-carrier-orders
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -5720,7 +5720,7 @@ paths:
       security:
         - token:
             - operator
-      summary: List the open port orders at carriers
+      summary: List open port orders in carrier accounts
       tags:
         - orders
   /v1/chain:
@@ -5766,14 +5766,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: Where the chain of revisions stands
+      summary: Get the status of the revision chain
       tags:
         - fleet
   /v1/chain/init:
     post:
       operationId: init-chain
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -5837,7 +5837,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Begin a chain on a store that never had one
+      summary: Initialize the revision chain in a new Redis
       tags:
         - fleet
   /v1/customers/{customer}/account:
@@ -5899,13 +5899,13 @@ paths:
       security:
         - token:
             - operator
-      summary: Show the record that a customer's port-out requests are compared with
+      summary: Get the customer record used to validate port-out requests
       tags:
         - orders
     patch:
       operationId: set-customer-account
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -5985,41 +5985,41 @@ paths:
     get:
       operationId: list-cutovers
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
-        - description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+        - description: Exclude items that finished before this time. This is faster than a filter because excluded items are not read.
           explode: false
           in: query
           name: since
           schema:
-            description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+            description: Exclude items that finished before this time. This is faster than a filter because excluded items are not read.
             format: date-time
             type: string
       responses:
@@ -6062,7 +6062,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every cutover, live ones first
+      summary: List cutovers, active ones first
       tags:
         - cutovers
   /v1/cutovers/{cutover}:
@@ -6124,14 +6124,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: One cutover, and how far it is
+      summary: Get a cutover and its progress
       tags:
         - cutovers
   /v1/cutovers/{cutover}/acknowledge:
     post:
       operationId: acknowledge-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6210,15 +6210,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Take warnings of the lint upon oneself, by name
+      summary: Accept lint warnings
       tags:
         - cutovers
   /v1/cutovers/{cutover}/activate:
     post:
-      description: For a cutover with mode on_evidence whose order came from the carrier. It flips when the carrier shows a number as active. When the carrier declines or says nothing, the numbers stay and people are paged.
+      description: Requires a cutover in on_evidence mode whose order was imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged.
       operationId: activate-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6297,15 +6297,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Have the carrier activate the numbers of an armed cutover, which then flips by itself
+      summary: Ask the carrier to activate the numbers of an armed cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/approve:
     post:
-      description: For approvers, and not for the author of the plan. It expires, an edit voids it, and it is good for one arming or one rollback. A rollback may be approved before the flip.
+      description: Requires the approver role. The author of the plan cannot approve it. An approval is valid for one use, until it expires or the plan is edited. A rollback can be approved before the flip.
       operationId: approve-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6384,15 +6384,15 @@ paths:
       security:
         - token:
             - approver
-      summary: Approve an action, as its proposal reads
+      summary: Approve arming or rolling back a cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/arm:
     post:
-      description: Wants an approval of another person. It is armed once every live member has journaled it.
+      description: Requires approval from a second person. The cutover is armed once every active edge has saved it.
       operationId: arm-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6471,12 +6471,12 @@ paths:
       security:
         - token:
             - operator
-      summary: Let it flip by itself
+      summary: Arm a cutover so that it flips as planned
       tags:
         - cutovers
   /v1/cutovers/{cutover}/calls:
     get:
-      description: From the arming on, for two hours. Calls of other edges are a second old, and come by Redis; while that is away only this edge's are known.
+      description: Counts start when the cutover is armed and are kept for two hours. Counts from other edges are shared through Redis and lag by about one second. If Redis is unreachable, only this edge's calls are included.
       operationId: get-cutover-calls
       parameters:
         - in: path
@@ -6488,20 +6488,20 @@ paths:
             maxLength: 128
             minLength: 1
             type: string
-        - description: Decided at this instant or later; left out, all that are remembered.
+        - description: "Return only calls routed at or after this time. Default: all stored calls."
           explode: false
           in: query
           name: since
           schema:
-            description: Decided at this instant or later; left out, all that are remembered.
+            description: "Return only calls routed at or after this time. Default: all stored calls."
             format: date-time
             type: string
-        - description: "Of an earlier answer: only what has changed since. It goes without since."
+        - description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since.
           explode: false
           in: query
           name: cursor
           schema:
-            description: "Of an earlier answer: only what has changed since. It goes without since."
+            description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since.
             maxLength: 64
             type: string
       responses:
@@ -6544,14 +6544,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: What became of the calls to its numbers, second by second, on every edge
+      summary: Get per-second call counts for a cutover across all edges
       tags:
         - cutovers
   /v1/cutovers/{cutover}/cancel:
     post:
       operationId: cancel-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6630,15 +6630,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Take it off the schedule
+      summary: Cancel an armed cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/delete:
     post:
-      description: Only one that never moved a number; its order stays.
+      description: Only a cutover that has never changed routing can be deleted. Its order is not affected.
       operationId: delete-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6724,7 +6724,7 @@ paths:
     post:
       operationId: flip-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6803,14 +6803,14 @@ paths:
       security:
         - token:
             - operator
-      summary: "Flip now: as soon as every edge can know"
+      summary: Flip an armed cutover as soon as all edges can apply the change
       tags:
         - cutovers
   /v1/cutovers/{cutover}/links:
     post:
       operationId: make-link
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6883,7 +6883,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Make a link by which people look at this cutover without a token, for at most 12 hours
+      summary: Create a link for viewing a cutover without a token, valid for up to 12 hours
       tags:
         - links
   /v1/cutovers/{cutover}/lint:
@@ -6951,14 +6951,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: Everything that should be put right first
+      summary: Check a cutover for errors and warnings
       tags:
         - cutovers
   /v1/cutovers/{cutover}/move:
     post:
       operationId: move-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7037,12 +7037,12 @@ paths:
       security:
         - token:
             - operator
-      summary: Flip at another instant
+      summary: Move an armed cutover to a different time
       tags:
         - cutovers
   /v1/cutovers/{cutover}/networks:
     get:
-      description: Of all edges, from the arming on, for 90 days.
+      description: Covers all edges. Data is collected from the time the cutover is armed and kept for 90 days.
       operationId: get-cutover-networks
       parameters:
         - in: path
@@ -7054,32 +7054,32 @@ paths:
             maxLength: 128
             minLength: 1
             type: string
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -7129,14 +7129,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: By which networks calls to its numbers come, and who still comes by way of the old provider
+      summary: List the networks that call a cutover's numbers, including those that still route through the losing provider
       tags:
         - cutovers
   /v1/cutovers/{cutover}/notes:
     post:
       operationId: note-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7215,7 +7215,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Write a note into the journal, with one's name
+      summary: Add a note about a cutover to the journal
       tags:
         - cutovers
   /v1/cutovers/{cutover}/proposal:
@@ -7243,12 +7243,12 @@ paths:
               - flip
               - rollback
             type: string
-        - description: "Of a move: an instant, or a wall time and its zone."
+        - description: "The new time for a move: an RFC 3339 timestamp, or a local time and time zone."
           explode: false
           in: query
           name: at
           schema:
-            description: "Of a move: an instant, or a wall time and its zone."
+            description: "The new time for a move: an RFC 3339 timestamp, or a local time and time zone."
             maxLength: 100
             type: string
       responses:
@@ -7303,7 +7303,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: What would this action change? Nothing is changed by asking
+      summary: Preview the effect of an action on a cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/rehearsal:
@@ -7371,15 +7371,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: The last rehearsal of a cutover, passed or not
+      summary: Get the most recent rehearsal of a cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/rehearse:
     post:
-      description: An approval to arm wants its result.
+      description: Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before arming can be approved.
       operationId: rehearse-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7452,15 +7452,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Lint, ask every edge about every number, probe, and place a test call per side
+      summary: Rehearse a cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/rollback:
     post:
-      description: Wants an approval of another person.
+      description: Routes the numbers back to the old side. Requires approval from a second person.
       operationId: rollback-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7539,15 +7539,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Give the numbers back, as soon as every edge can know
+      summary: Roll back a cutover as soon as all edges can apply the change
       tags:
         - cutovers
   /v1/cutovers/{cutover}/signals:
     post:
-      description: For a provider's webhook, which brings a token of its own with the role operator, and for whatever watches calls. What does not count is answered with why.
+      description: Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a signal is not accepted, the response explains why.
       operationId: signal-cutover
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7626,39 +7626,39 @@ paths:
       security:
         - token:
             - operator
-      summary: Tell a cutover that goes by evidence what was seen
+      summary: Submit evidence of a port to an on_evidence cutover
       tags:
         - cutovers
   /v1/edges:
     get:
       operationId: list-edges
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -7708,15 +7708,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every edge of the fleet, by its last heartbeat
+      summary: List the edges in the fleet, as of their last heartbeat
       tags:
         - fleet
   /v1/edges/{edge}/declare-off:
     post:
-      description: A missing edge blocks arming, cancelling and rolling back, because it might still carry calls. This says that it does not. It is never taken back; the edge comes back as another.
+      description: "An unreachable edge blocks arming, canceling and rolling back because it might still be handling calls. Use this operation to confirm that it has stopped. This cannot be undone: if the edge returns, it joins with a new identity."
       operationId: declare-off
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7795,26 +7795,26 @@ paths:
       security:
         - token:
             - operator
-      summary: Declare that an edge is stopped for good
+      summary: Declare an edge permanently offline
       tags:
         - fleet
   /v1/events:
     get:
-      description: "Each event has an id, its kind as event, and as data the JSON of Event. Two kinds are the stream's own: gap says that events were missed (its data says why): read anew what you keep; and a comment comes every 15 s while nothing else does. The stream ends when tokens change or the edge stops; ask again with Last-Event-ID."
+      description: Each message has an id, an event name that matches its kind, and an Event object as its data. A gap event means that events were missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. The stream closes when tokens change or the edge stops. To resume, reconnect with Last-Event-ID.
       operationId: stream-events
       parameters:
-        - description: "The last event that was seen: go on behind it. 0 is all that is remembered; without it, from now on."
+        - description: "Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."
           in: header
           name: Last-Event-ID
           schema:
-            description: "The last event that was seen: go on behind it. 0 is all that is remembered; without it, from now on."
+            description: "Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."
             type: string
-        - description: Only kinds that begin so, such as cutover.
+        - description: Return only events whose kind starts with this prefix, such as cutover.
           explode: true
           in: query
           name: kind
           schema:
-            description: Only kinds that begin so, such as cutover.
+            description: Return only events whose kind starts with this prefix, such as cutover.
             items:
               type: string
             maxItems: 16
@@ -7827,7 +7827,7 @@ paths:
             text/event-stream:
               schema:
                 $ref: "#/components/schemas/Event"
-          description: Events, until the client hangs up
+          description: An event stream that stays open until the client disconnects
         "401":
           content:
             application/problem+json:
@@ -7867,12 +7867,12 @@ paths:
       security:
         - token:
             - viewer
-      summary: What happens, as it happens, by server-sent events
+      summary: Stream changes as server-sent events
       tags:
         - events
   /v1/explain:
     get:
-      description: Asks the code that decides calls, with the table, configuration and clock it has now. Nothing is counted or charged.
+      description: Runs the live routing logic with this edge's current number table, configuration and clock. No call is placed, and nothing counts toward limits or metrics.
       operationId: explain
       parameters:
         - description: The called number.
@@ -7887,46 +7887,46 @@ paths:
             maxLength: 64
             minLength: 1
             type: string
-        - description: The instant; left out, now.
+        - description: "The time of the call. Default: now."
           explode: false
           in: query
           name: at
           schema:
-            description: The instant; left out, now.
+            description: "The time of the call. Default: now."
             format: date-time
             type: string
-        - description: The trunk the call comes on.
+        - description: The inbound trunk.
           explode: false
           in: query
           name: trunk
           schema:
-            description: The trunk the call comes on.
+            description: The inbound trunk.
             maxLength: 128
             type: string
-        - description: The caller, for the loop guard.
+        - description: The caller ID, used for loop detection.
           explode: false
           in: query
           name: caller
           schema:
-            description: The caller, for the loop guard.
+            description: The caller ID, used for loop detection.
             maxLength: 64
             type: string
-        - description: A test override.
+        - description: Simulate a test override.
           explode: false
           in: query
           name: forced
           schema:
-            description: A test override.
+            description: Simulate a test override.
             enum:
               - legacy
               - speakops
             type: string
-        - description: An emergency call-back.
+        - description: Simulate a PSAP callback.
           explode: false
           in: query
           name: psap
           schema:
-            description: An emergency call-back.
+            description: Simulate a PSAP callback.
             type: boolean
       responses:
         "200":
@@ -7968,11 +7968,11 @@ paths:
       security:
         - token:
             - viewer
-      summary: Where would this call go, why, and what would change the answer?
+      summary: Explain how a call would be routed
       tags:
         - explain
     post:
-      description: Asks the code that decides calls, with the table, configuration and clock it has now. Nothing is counted or charged.
+      description: Runs the live routing logic with this edge's current number table, configuration and clock. No call is placed, and nothing counts toward limits or metrics.
       operationId: explain-many
       requestBody:
         content:
@@ -8020,39 +8020,39 @@ paths:
       security:
         - token:
             - viewer
-      summary: The same for up to a thousand calls
+      summary: Explain how up to 1,000 calls would be routed
       tags:
         - explain
   /v1/gateways:
     get:
       operationId: list-gateways
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8096,31 +8096,31 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every gateway and its health
+      summary: List gateways and their health
       tags:
         - gateways
   /v1/journal:
     get:
       operationId: list-journal
       parameters:
-        - description: As for other lists. A filtered page can be short or empty although next is set.
+        - description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set.
           explode: true
           in: query
           name: filter
           schema:
-            description: As for other lists. A filtered page can be short or empty although next is set.
+            description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set.
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: Start after this entry. -N starts N entries before the end, for N up to 10,000.
+        - description: Start after this entry ID. Use -N to get the last N entries, up to 10,000.
           explode: false
           in: query
           name: after
           schema:
-            description: Start after this entry. -N starts N entries before the end, for N up to 10,000.
+            description: Start after this entry ID. Use -N to get the last N entries, up to 10,000.
             maxLength: 64
             type: string
         - explode: false
@@ -8178,7 +8178,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every step of every cutover, who took it and when
+      summary: List journal entries
       tags:
         - journal
   /v1/journal/verify:
@@ -8224,39 +8224,39 @@ paths:
       security:
         - token:
             - viewer
-      summary: Check every hash of the journal
+      summary: Verify the integrity of the journal
       tags:
         - journal
   /v1/limits:
     get:
       operationId: list-limits
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8300,39 +8300,39 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every trunk's limits, the share in force here, and the load of the edge
+      summary: List trunk limits, this edge's share of them, and its load
       tags:
         - limits
   /v1/links:
     get:
       operationId: list-links
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8382,14 +8382,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: Links by which people look at one cutover without a token
+      summary: List view-only cutover links
       tags:
         - links
   /v1/links/{id}:
     delete:
       operationId: withdraw-link
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8454,7 +8454,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Withdraw a link; what is not there is no error
+      summary: Revoke a link; succeeds even if the link does not exist
       tags:
         - links
   /v1/log-level:
@@ -8494,13 +8494,13 @@ paths:
       security:
         - token:
             - viewer
-      summary: The level of the log
+      summary: Get the log level
       tags:
         - log
     put:
       operationId: set-log-level
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8558,12 +8558,12 @@ paths:
       security:
         - token:
             - operator
-      summary: Set the level of the log, until it is set again or the edge restarts
+      summary: Set the log level until the edge restarts
       tags:
         - log
   /v1/lookups:
     post:
-      description: Lookups cost money, so this requires the role operator. A source that fails yields the status unknown. No record is changed.
+      description: Requires the operator role because lookups are billed. If a source fails, the status is unknown. No records are changed.
       operationId: look-up-numbers
       requestBody:
         content:
@@ -8623,31 +8623,31 @@ paths:
       security:
         - token:
             - operator
-      summary: Look up the LRN, carrier and last port of numbers
+      summary: Look up the LRN, carrier and last port date of numbers
       tags:
         - numbers
   /v1/lost-numbers:
     get:
       operationId: list-lost-numbers
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
         - explode: false
@@ -8699,15 +8699,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: Records that Redis has lost and this edge still has, and goes on serving
+      summary: List records that Redis has lost but this edge still serves
       tags:
         - numbers
   /v1/lost-numbers/reapply:
     post:
-      description: Only an edge with redis.writer writes numbers. Doing it again, or on several edges, does no harm.
+      description: Requires an edge with redis.writer configured. It is safe to repeat this operation or run it on multiple edges.
       operationId: reapply-lost-numbers
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8759,39 +8759,39 @@ paths:
       security:
         - token:
             - operator
-      summary: Write again what Redis has lost; what it holds that is newer stays
+      summary: Write lost records back to Redis, keeping any newer versions
       tags:
         - numbers
   /v1/number-requests:
     get:
       operationId: list-number-requests
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8841,19 +8841,19 @@ paths:
       security:
         - token:
             - viewer
-      summary: List changes to number records that wait for approval
+      summary: List number record changes awaiting approval
       tags:
         - numbers
   /v1/numbers:
     get:
       operationId: list-numbers
       parameters:
-        - description: "Begin behind this number: next of the page before."
+        - description: Start after this number. Use the next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: "Begin behind this number: next of the page before."
+            description: Start after this number. Use the next value from the previous page.
             maxLength: 32
             type: string
         - explode: false
@@ -8865,20 +8865,20 @@ paths:
             maximum: 1000
             minimum: 1
             type: integer
-        - description: Only numbers that begin so, such as +1202.
+        - description: Return only numbers with this prefix, such as +1202.
           explode: false
           in: query
           name: prefix
           schema:
-            description: Only numbers that begin so, such as +1202.
+            description: Return only numbers with this prefix, such as +1202.
             maxLength: 32
             type: string
-        - description: Only numbers that end so, such as 0143.
+        - description: Return only numbers that end with these digits, such as 0143.
           explode: false
           in: query
           name: suffix
           schema:
-            description: Only numbers that end so, such as 0143.
+            description: Return only numbers that end with these digits, such as 0143.
             maxLength: 15
             pattern: ^[0-9]*$
             type: string
@@ -8903,12 +8903,12 @@ paths:
           schema:
             maxLength: 256
             type: string
-        - description: Only numbers with an override.
+        - description: Return only numbers with an override.
           explode: false
           in: query
           name: override
           schema:
-            description: Only numbers with an override.
+            description: Return only numbers with an override.
             type: boolean
       responses:
         "200":
@@ -8956,42 +8956,42 @@ paths:
       security:
         - token:
             - viewer
-      summary: The numbers of this edge's table, in order, a page at a time
+      summary: List the numbers on this edge in ascending order
       tags:
         - numbers
   /v1/numbers/{number}:
     delete:
       operationId: delete-number
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
             type: string
-        - description: Only the record of this revision.
+        - description: Delete the record only if it has this revision.
           in: header
           name: If-Match
           schema:
-            description: Only the record of this revision.
+            description: Delete the record only if it has this revision.
             maxLength: 32
             type: string
-        - description: For the history and the journal.
+        - description: The reason to record in the number's history and the journal.
           explode: false
           in: query
           name: reason
           schema:
-            description: For the history and the journal.
+            description: The reason to record in the number's history and the journal.
             maxLength: 256
             type: string
       responses:
@@ -9052,29 +9052,29 @@ paths:
       security:
         - token:
             - operator
-      summary: Delete a number's record; one that is not there is no error
+      summary: Delete a number record; succeeds even if the record does not exist
       tags:
         - numbers
     get:
       operationId: get-number
       parameters:
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
             type: string
-        - description: What this edge believes, or what the store says.
+        - description: "Where to read the record: table for this edge's in-memory copy, or store for Redis."
           explode: false
           in: query
           name: from
           schema:
             default: table
-            description: What this edge believes, or what the store says.
+            description: "Where to read the record: table for this edge's in-memory copy, or store for Redis."
             enum:
               - table
               - store
@@ -9131,41 +9131,41 @@ paths:
       security:
         - token:
             - viewer
-      summary: What is believed about a number
+      summary: Get a number record
       tags:
         - numbers
     patch:
-      description: Without If-Match it is written over what was read a moment before; when someone else is faster, nothing is written and the answer is 409. Only an edge with redis.writer writes numbers.
+      description: Without If-Match, the edge reads the current record and updates it. If another client changes the record in between, nothing is written and the response is 409. Requires an edge with redis.writer configured.
       operationId: set-number
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
             type: string
-        - description: Only over the record of this revision; * is any that is there.
+        - description: Update the record only if it has this revision. Use * to match any existing record.
           in: header
           name: If-Match
           schema:
-            description: Only over the record of this revision; * is any that is there.
+            description: Update the record only if it has this revision. Use * to match any existing record.
             maxLength: 32
             type: string
-        - description: "* writes only where there is no record."
+        - description: Use * to create the record only if it does not exist.
           in: header
           name: If-None-Match
           schema:
-            description: "* writes only where there is no record."
+            description: Use * to create the record only if it does not exist.
             enum:
               - "*"
               - ""
@@ -9234,19 +9234,19 @@ paths:
       security:
         - token:
             - operator
-      summary: Set fields of a number's record, or make one
+      summary: Create or update a number record
       tags:
         - numbers
   /v1/numbers/{number}/changes:
     get:
       operationId: get-number-changes
       parameters:
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9297,19 +9297,19 @@ paths:
       security:
         - token:
             - viewer
-      summary: Show who changed a number's record, when, how and why
+      summary: Get the change history of a number record
       tags:
         - numbers
   /v1/numbers/{number}/history:
     get:
       operationId: get-number-history
       parameters:
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9360,25 +9360,25 @@ paths:
       security:
         - token:
             - viewer
-      summary: The orders that a number is or was in, and every step of them
+      summary: Get a number's current and past port orders and their journal entries
       tags:
         - numbers
   /v1/numbers/{number}/request:
     delete:
       operationId: withdraw-number-change
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9441,24 +9441,24 @@ paths:
       security:
         - token:
             - operator
-      summary: Withdraw or decline a request
+      summary: Withdraw or decline a change request
       tags:
         - numbers
     post:
       operationId: request-number-change
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9521,25 +9521,25 @@ paths:
       security:
         - token:
             - operator
-      summary: Request a change that set-number refuses with approval_required
+      summary: Request approval for a change that set-number rejected with approval_required
       tags:
         - numbers
   /v1/numbers/{number}/request/approve:
     post:
       operationId: approve-number-change
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9614,26 +9614,26 @@ paths:
       security:
         - token:
             - approver
-      summary: Approve and apply a change that another person has requested
+      summary: Approve and apply a change requested by another operator
       tags:
         - numbers
   /v1/numbers/{number}/test:
     post:
-      description: The call is placed as the trunk of cutover.test_trunk, through a listener of this edge, and rings whoever answers the number.
+      description: Places a real call from the trunk set in cutover.test_trunk through one of this edge's listeners. The call rings the number's actual destination.
       operationId: test-number
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
             maxLength: 128
             type: string
-        - description: In E.164.
+        - description: The number in E.164 format.
           in: path
           name: number
           required: true
           schema:
-            description: In E.164.
+            description: The number in E.164 format.
             examples:
               - "+12025550143"
             maxLength: 32
@@ -9690,39 +9690,39 @@ paths:
       security:
         - token:
             - operator
-      summary: Call a number now, and say which side answered and whether it was heard
+      summary: Place a test call and report which side answered and whether there was audio
       tags:
         - numbers
   /v1/offenders:
     get:
       operationId: list-offenders
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -9766,48 +9766,48 @@ paths:
       security:
         - token:
             - viewer
-      summary: The hundred unknown sources that have sent most, and the last that tried to call; all they got is silence
+      summary: List the 100 busiest unknown sources and the latest to attempt a call; the edge ignores their traffic
       tags:
         - limits
   /v1/orders:
     get:
       operationId: list-orders
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
-        - description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+        - description: Exclude items that finished before this time. This is faster than a filter because excluded items are not read.
           explode: false
           in: query
           name: since
           schema:
-            description: Leave out items that finished before this time. Unlike a filter, this spares the edge reading them.
+            description: Exclude items that finished before this time. This is faster than a filter because excluded items are not read.
             format: date-time
             type: string
       responses:
@@ -9850,15 +9850,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every port order
+      summary: List port orders
       tags:
         - orders
   /v1/orders/import:
     post:
-      description: With a confirmed date it has a cutover, which is linted. An order that was taken over before is brought up to date.
+      description: Imports the numbers, providers, FOC date and any rejection reasons. If the order has an FOC date, a cutover is also planned and linted. Importing the same order again updates it.
       operationId: import-order
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9934,7 +9934,7 @@ paths:
       security:
         - token:
             - operator
-      summary: "Take over a port order from a carrier: numbers, providers, date, and what is to be corrected"
+      summary: Import a port order from a carrier
       tags:
         - orders
   /v1/orders/{order}:
@@ -9996,15 +9996,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: One port order, whole
+      summary: Get a port order
       tags:
         - orders
   /v1/orders/{order}/delete:
     post:
-      description: Only one that never moved a number. Number records stay as they are, and the journal keeps what was planned.
+      description: Only an order that has never changed routing can be deleted. Number records are not affected, and the journal keeps the order's history.
       operationId: delete-order
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10083,15 +10083,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Delete an order that was planned by mistake, with its cutovers
+      summary: Delete an order created by mistake, along with its cutovers
       tags:
         - orders
   /v1/orders/{order}/details:
     post:
-      description: What is left out stays. Times and names of people are the edge's to write.
+      description: Omitted fields are unchanged. Timestamps and author names are set by the edge.
       operationId: add-order-details
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10170,15 +10170,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Add a contact, comments, documents, states of services, or where the order is at its carrier
+      summary: Add a contact, comments, documents, service statuses or a carrier reference to an order
       tags:
         - orders
   /v1/orders/{order}/events:
     post:
-      description: A word that suspends a flip first cancels the cutover that would flip; until every edge has that, the order says so.
+      description: An event that suspends the port first cancels the order's armed cutover. The order shows the cancellation as pending until every edge has confirmed it.
       operationId: tell-order
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10197,7 +10197,7 @@ paths:
         content:
           application/json:
             schema:
-              description: One of the events of a port order.
+              description: A port order event.
               discriminator:
                 mapping:
                   account_checked: "#/components/schemas/EventAccountChecked"
@@ -10285,15 +10285,15 @@ paths:
       security:
         - token:
             - operator
-      summary: "Tell an order what the world says: a commitment, an exception, an activation, a cancellation"
+      summary: Record an order event, such as an FOC, exception, activation or cancellation
       tags:
         - orders
   /v1/orders/{order}/port-out:
     post:
-      description: The order is made when there is none. People are told at once, twice before it is too late, and once after.
+      description: Creates the order if it does not exist. Operators are notified immediately, twice before the deadline, and once after it.
       operationId: ask-port-out
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10366,14 +10366,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Write down that another carrier wants numbers, and until when that can be refused
+      summary: Record a port-out request and its response deadline
       tags:
         - orders
   /v1/orders/{order}/refuse:
     post:
       operationId: refuse-port-out
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10452,15 +10452,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Refuse to let the numbers of an order go
+      summary: Reject a port-out request
       tags:
         - orders
   /v1/orders/{order}/release:
     post:
-      description: Where arming takes two people, the first proposes it and the second agrees; one of them is an approver.
+      description: If the two-person rule is on, one person proposes the release and another confirms it. At least one of them must have the approver role.
       operationId: release-port-out
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10539,15 +10539,15 @@ paths:
       security:
         - token:
             - operator
-      summary: Let the numbers of an order go
+      summary: Authorize a port-out request
       tags:
         - orders
   /v1/plans:
     post:
-      description: What is there already is edited, which voids every approval of it; an armed cutover is moved or cancelled instead.
+      description: Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited; move or cancel it instead.
       operationId: plan
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10611,7 +10611,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Take over an order, a cutover for it, or both, and lint them
+      summary: Create or update an order, its cutover, or both, and lint them
       tags:
         - orders
   /v1/plans/defaults:
@@ -10656,7 +10656,7 @@ paths:
         - orders
   /v1/portability:
     post:
-      description: Says who serves each number, by which process it moves, what blocks it and what the customer has to bring. Some carriers charge for a look-up, so it takes the role operator.
+      description: Returns each number's current provider, porting process, blocking issues and customer requirements. Requires the operator role because some carriers charge for lookups.
       operationId: check-portability
       requestBody:
         content:
@@ -10722,14 +10722,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Ask the carriers whether numbers can be taken over, before there is an order
+      summary: Check whether numbers can be ported before creating an order
       tags:
         - orders
   /v1/reload:
     post:
       operationId: reload
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10781,14 +10781,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Read the configuration again, and put it into force as a whole or not at all
+      summary: Reload the configuration atomically
       tags:
         - config
   /v1/restore/chain:
     post:
       operationId: restore-chain
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10852,14 +10852,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore the chain of revisions, if no edge has it any more
+      summary: Restore the revision chain if no edge still has it
       tags:
         - backup
   /v1/restore/documents:
     post:
       operationId: restore-documents
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10923,14 +10923,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore lists of numbers, orders, plans and approvals
+      summary: Restore number lists, orders, plans and approvals
       tags:
         - backup
   /v1/restore/history:
     post:
       operationId: restore-history
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10994,14 +10994,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore the history of number records; only entries older than those in Redis are added
+      summary: Restore number record history; only entries older than those in Redis are added
       tags:
         - backup
   /v1/restore/numbers:
     post:
       operationId: restore-numbers
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11065,7 +11065,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Write number records of a backup; newer ones stay
+      summary: Restore number records from a backup, keeping newer ones
       tags:
         - backup
   /v1/restore/plan:
@@ -11129,7 +11129,7 @@ paths:
       security:
         - token:
             - operator
-      summary: What a restore would do to the store as it is now
+      summary: Preview a restore without changing Redis
       tags:
         - backup
   /v1/status:
@@ -11169,15 +11169,15 @@ paths:
       security:
         - token:
             - viewer
-      summary: This edge at a glance
+      summary: Get the status of this edge
       tags:
         - status
   /v1/switches:
     post:
-      description: Continue with the batch action request. Nothing is stored if lint finds an error.
+      description: To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error.
       operationId: plan-switch
       parameters:
-        - description: Names this change and no other. The same request under the same key is carried out once and gets the first answer again, for a day or until the edge restarts; another request under it is refused with 422.
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11248,32 +11248,32 @@ paths:
     get:
       operationId: list-trunks
       parameters:
-        - description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
           explode: true
           in: query
           name: filter
           schema:
-            description: "Conditions on the fields of an item, all of which must hold: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Join alternatives with |."
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
             items:
               type: string
             maxItems: 16
             type:
               - array
               - "null"
-        - description: The value of next in the previous page.
+        - description: The next value from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of next in the previous page.
+            description: The next value from the previous page.
             maxLength: 1024
             type: string
-        - description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: Page size. With limit or after, items are sorted by ID; without a limit, all are returned.
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -11317,6 +11317,6 @@ paths:
       security:
         - token:
             - viewer
-      summary: Every trunk and how much of its limits is used
+      summary: List trunks with their limits and current usage
       tags:
         - trunks

@@ -24,31 +24,31 @@ type OrderDesk interface {
 // Order is a port order as it stands.
 type Order struct {
 	Order              string           `json:"order" example:"o-1007"`
-	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"A switch is not a port, and is not listed."`
+	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"The order type. A switch is not a port and does not appear in order lists."`
 	NumberType         string           `json:"number_type"`
-	Count              int              `json:"count" doc:"Numbers in the order."`
+	Count              int              `json:"count" doc:"How many numbers the order contains."`
 	Scope              string           `json:"scope" enum:"full,partial"`
 	LosingProvider     string           `json:"losing_provider"`
 	GainingProvider    string           `json:"gaining_provider"`
 	CustomerAssignment string           `json:"customer_assignment"`
 	PortingState       string           `json:"porting_state"`
 	Validation         string           `json:"account_validation,omitempty"`
-	LOA                string           `json:"loa,omitempty" doc:"Version of the letter of authorisation."`
-	FOC                string           `json:"foc,omitempty" doc:"Version of the firm order commitment."`
-	Due                *time.Time       `json:"due,omitempty" doc:"By that commitment."`
-	Zone               string           `json:"zone,omitempty" doc:"In which people gave its times." example:"America/Chicago"`
-	Exceptions         []OrderException `json:"exceptions,omitempty" doc:"Any of them freezes the order."`
-	Cutover            string           `json:"cutover,omitempty" doc:"The live one."`
-	Phase              string           `json:"phase,omitempty" doc:"Of that cutover."`
-	Next               *Next            `json:"next,omitempty" doc:"The usual next step. Absent for a closed order."`
-	Revision           uint64           `json:"revision" doc:"Counts the edits."`
-	PortOut            *PortOut         `json:"port_out,omitempty" doc:"The request of another carrier for these numbers."`
-	CarrierOrder       *CarrierOrder    `json:"carrier_order,omitempty" doc:"Where it follows a carrier's."`
-	Details            *order.Details   `json:"details,omitempty" doc:"What people and carriers keep beside it; only where one order is asked for."`
-	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from it."`
-	Messages           []OrderMessage   `json:"messages,omitempty" doc:"What its customer was told, and is to be told."`
-	Notices            []Notice         `json:"notices,omitempty" doc:"Side effects of the request, and what the order cannot do; only for a single order."`
-	Document           json.RawMessage  `json:"document,omitempty" doc:"The whole order; only where one order is asked for."`
+	LOA                string           `json:"loa,omitempty" doc:"The version of the letter of authorization (LOA)."`
+	FOC                string           `json:"foc,omitempty" doc:"The version of the firm order commitment (FOC)."`
+	Due                *time.Time       `json:"due,omitempty" doc:"The FOC date and time."`
+	Zone               string           `json:"zone,omitempty" doc:"The time zone in which the order's times were entered." example:"America/Chicago"`
+	Exceptions         []OrderException `json:"exceptions,omitempty" doc:"Open exceptions. The order cannot proceed until they are cleared."`
+	Cutover            string           `json:"cutover,omitempty" doc:"The ID of the order's active cutover."`
+	Phase              string           `json:"phase,omitempty" doc:"The phase of the active cutover."`
+	Next               *Next            `json:"next,omitempty" doc:"The suggested next step. Omitted for a closed order."`
+	Revision           uint64           `json:"revision" doc:"The order's version, incremented on every edit."`
+	PortOut            *PortOut         `json:"port_out,omitempty" doc:"Another carrier's request to port out these numbers."`
+	CarrierOrder       *CarrierOrder    `json:"carrier_order,omitempty" doc:"The linked order at the carrier, if any."`
+	Details            *order.Details   `json:"details,omitempty" doc:"Additional details from operators and carriers. Included only when a single order is requested."`
+	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from this one."`
+	Messages           []OrderMessage   `json:"messages,omitempty" doc:"Sent and pending messages to the customer."`
+	Notices            []Notice         `json:"notices,omitempty" doc:"Side effects of the request and limitations of the order. Included only when a single order is requested."`
+	Document           json.RawMessage  `json:"document,omitempty" doc:"The full order document. Included only when a single order is requested."`
 }
 
 // OrderException is what the world holds against a port.
@@ -67,11 +67,11 @@ type OrderList struct {
 
 // PlanFile is what a file of `cutoverctl plan` says.
 type PlanFile struct {
-	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"YAML, of which JSON is a part, with order, cutover or both, and zone for the wall times."`
-	DryRun bool   `json:"dry_run,omitempty" doc:"Read and lint it, and keep nothing."`
+	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"A YAML or JSON document with an order, a cutover, or both. Its zone key sets the time zone for local times."`
+	DryRun bool   `json:"dry_run,omitempty" doc:"Parse and lint the document without saving anything."`
 
-	CreateRecords bool `json:"create_records,omitempty" doc:"Create the missing number records of the order, on the legacy side."`
-	AddCutover    bool `json:"add_cutover,omitempty" doc:"If the text has no cutover and the order has an FOC date, plan one for that time."`
+	CreateRecords bool `json:"create_records,omitempty" doc:"Create any missing records for the order's numbers, routed to the legacy side."`
+	AddCutover    bool `json:"add_cutover,omitempty" doc:"If the document has no cutover and the order has an FOC date, plan a cutover for that time."`
 }
 
 // PlanDefaulter is implemented by an OrderDesk that has site-wide defaults.
@@ -79,7 +79,7 @@ type PlanDefaulter interface{ PlanDefaults() PlanDefaults }
 
 // PlanDefaults are the values that an order file takes from the edge's configuration.
 type PlanDefaults struct {
-	Country string `json:"country,omitempty" example:"US" doc:"The default_country of the trunks, if they agree."`
+	Country string `json:"country,omitempty" example:"US" doc:"The default_country of the trunks, if they all use the same one."`
 }
 
 // Values of Planned.Result.
@@ -97,8 +97,8 @@ type Planned struct {
 	Lint    Lint     `json:"lint"`
 	DryRun  bool     `json:"dry_run,omitempty"`
 
-	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"reopened: the only change is that a canceled or settled cutover is planned again."`
-	NewRecords int    `json:"new_records,omitempty" doc:"Number records that were created."`
+	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"The result. reopened means that a canceled or settled cutover was planned again with no other changes."`
+	NewRecords int    `json:"new_records,omitempty" doc:"How many number records were created."`
 }
 
 // zoned shows its times as people of the order's zone read them.
@@ -129,15 +129,15 @@ const maxPlan = 5 << 20
 // OrdersBy keeps port orders.
 func OrdersBy(d OrderDesk) Resource {
 	return func(a *API) {
-		historyOf(a, Op{ID: "list-orders", Path: "/v1/orders", Tag: "orders", Summary: "Every port order"},
+		historyOf(a, Op{ID: "list-orders", Path: "/v1/orders", Tag: "orders", Summary: "List port orders"},
 			ordersSince(d),
 			func(x *Order) string { return x.Order },
 			func(page []Order, p Paging) OrderList { return OrderList{page, p} })
-		handle(a, Op{ID: "get-order", Method: http.MethodGet, Path: "/v1/orders/{order}", Tag: "orders", Errors: []int{404}, Summary: "One port order, whole"},
+		handle(a, Op{ID: "get-order", Method: http.MethodGet, Path: "/v1/orders/{order}", Tag: "orders", Errors: []int{404}, Summary: "Get a port order"},
 			func(ctx context.Context, in *OrderPath) (Order, error) { return d.Order(ctx, in.Order) })
 		handle(a, Op{ID: "plan", Method: http.MethodPost, Path: "/v1/plans", Tag: "orders", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Take over an order, a cutover for it, or both, and lint them",
-			Text:    "What is there already is edited, which voids every approval of it; an armed cutover is moved or cancelled instead."},
+			Summary: "Create or update an order, its cutover, or both, and lint them",
+			Text:    "Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited; move or cancel it instead."},
 			func(ctx context.Context, in *struct{ Body PlanFile }) (Planned, error) {
 				p, err := d.Plan(ctx, Asker(ctx), in.Body)
 				return p.zoned(), err
@@ -149,8 +149,8 @@ func OrdersBy(d OrderDesk) Resource {
 			return PlanDefaults{}
 		})
 		handle(a, Op{ID: "tell-order", Method: http.MethodPost, Path: "/v1/orders/{order}/events", Tag: "orders", Errors: []int{404, 409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Tell an order what the world says: a commitment, an exception, an activation, a cancellation",
-			Text:    "A word that suspends a flip first cancels the cutover that would flip; until every edge has that, the order says so."},
+			Summary: "Record an order event, such as an FOC, exception, activation or cancellation",
+			Text:    "An event that suspends the port first cancels the order's armed cutover. The order shows the cancellation as pending until every edge has confirmed it."},
 			func(ctx context.Context, in *orderEvent) (Order, error) {
 				return d.Tell(ctx, Asker(ctx), in.Order, in.Body)
 			})

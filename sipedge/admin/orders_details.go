@@ -17,13 +17,13 @@ type DetailsDesk interface {
 // OrderMessage is one message to the customer of an order.
 type OrderMessage struct {
 	Message string     `json:"message" enum:"sign,submitted,date,refused,done"`
-	State   string     `json:"state" enum:"waiting,taken,dropped" doc:"dropped: overtaken before it was taken, as a date by another one."`
+	State   string     `json:"state" enum:"waiting,taken,dropped" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date."`
 	Made    time.Time  `json:"made"`
-	Taken   *time.Time `json:"taken,omitempty" doc:"When the receiver took it."`
+	Taken   *time.Time `json:"taken,omitempty" doc:"When the message was delivered."`
 	To      string     `json:"to,omitempty"`
-	Due     *time.Time `json:"due,omitempty" doc:"The date that it says."`
+	Due     *time.Time `json:"due,omitempty" doc:"The port date given in the message."`
 	Tries   int        `json:"tries"`
-	Problem string     `json:"problem,omitempty" doc:"Why it was not taken yet; it is repeated until it is."`
+	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried until it succeeds."`
 }
 
 type detailsAdded struct {
@@ -35,8 +35,8 @@ type detailsAdded struct {
 func DetailsBy(d DetailsDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "add-order-details", Method: http.MethodPost, Path: "/v1/orders/{order}/details", Tag: "orders", Errors: []int{404, 409, 422, 503},
-			Summary: "Add a contact, comments, documents, states of services, or where the order is at its carrier",
-			Text:    "What is left out stays. Times and names of people are the edge's to write."},
+			Summary: "Add a contact, comments, documents, service statuses or a carrier reference to an order",
+			Text:    "Omitted fields are unchanged. Timestamps and author names are set by the edge."},
 			func(ctx context.Context, in *detailsAdded) (Order, error) {
 				return d.AddDetails(ctx, Asker(ctx), in.Order, in.Body)
 			})

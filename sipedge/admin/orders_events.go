@@ -10,7 +10,7 @@ import (
 // event, and names every mistake.
 func describeEvents(a *API) {
 	body := a.huma.OpenAPI().Paths["/v1/orders/{order}/events"].Post.RequestBody.Content["application/json"]
-	s := &huma.Schema{Description: "One of the events of a port order.", Discriminator: &huma.Discriminator{PropertyName: "event", Mapping: map[string]string{}}}
+	s := &huma.Schema{Description: "A port order event.", Discriminator: &huma.Discriminator{PropertyName: "event", Mapping: map[string]string{}}}
 	for _, ev := range orderEvents {
 		t := reflect.TypeOf(ev)
 		ref := a.huma.OpenAPI().Components.Schemas.Schema(t, true, "")
@@ -27,72 +27,72 @@ var orderEvents = []any{eventAdvanced{}, eventAccountChecked{}, eventLOASigned{}
 
 type (
 	eventAdvanced struct {
-		Event string `json:"event" enum:"advanced" doc:"An ordinary step of the port."`
-		To    string `json:"to" doc:"A porting_state. One that rests on a date, an exception, a cancellation or a flip has an event of its own." example:"submitted"`
+		Event string `json:"event" enum:"advanced" doc:"The order moved to another porting_state."`
+		To    string `json:"to" doc:"The new porting_state. States that result from an FOC, exception, cancellation or flip are set by their own events." example:"submitted"`
 	}
 	eventAccountChecked struct {
-		Event  string `json:"event" enum:"account_checked" doc:"The losing provider has compared name, address, account number and PIN."`
+		Event  string `json:"event" enum:"account_checked" doc:"The losing provider validated the name, address, account number and PIN against the CSR."`
 		State  string `json:"state" enum:"not_started,pending,validated,failed"`
-		Detail string `json:"detail,omitempty" doc:"What differs."`
+		Detail string `json:"detail,omitempty" doc:"The details of any mismatch."`
 	}
 	eventLOASigned struct {
-		Event string         `json:"event" enum:"loa_signed" doc:"The customer has signed the letter of authorisation."`
+		Event string         `json:"event" enum:"loa_signed" doc:"The customer signed the letter of authorization (LOA)."`
 		LOA   eventSignature `json:"loa"`
 	}
 	eventSignature struct {
-		Version string `json:"version,omitempty" doc:"Name of this letter; left out, the time of its signature."`
+		Version string `json:"version,omitempty" doc:"The LOA version. Default: the time it was signed."`
 		Signed  string `json:"signed" format:"date-time"`
 		Signer  string `json:"signer,omitempty"`
 	}
 	eventFOCReceived struct {
-		Event string          `json:"event" enum:"foc_received" doc:"The firm order commitment, or another one. It cancels a cutover that was armed on the old one."`
+		Event string          `json:"event" enum:"foc_received" doc:"A new or revised firm order commitment (FOC) was received. This cancels any cutover that was armed for the previous FOC."`
 		FOC   eventCommitment `json:"foc"`
 	}
 	eventCommitment struct {
-		Version string `json:"version,omitempty" doc:"Name of this commitment; left out, its times."`
-		Due     string `json:"due" doc:"A wall time and its zone." example:"2026-03-03 10:00 America/Chicago"`
-		Until   string `json:"until,omitempty" doc:"End of the window that begins then."`
-		Since   string `json:"received,omitempty" format:"date-time" doc:"When it came; left out, now."`
+		Version string `json:"version,omitempty" doc:"The FOC version. Default: derived from its times."`
+		Due     string `json:"due" doc:"The FOC date, as a local time and time zone." example:"2026-03-03 10:00 America/Chicago"`
+		Until   string `json:"until,omitempty" doc:"The end of the FOC window."`
+		Since   string `json:"received,omitempty" format:"date-time" doc:"When the FOC was received. Default: now."`
 	}
 	eventExceptionRaised struct {
-		Event     string         `json:"event" enum:"exception_raised" doc:"Something holds the port up. It cancels an armed cutover."`
+		Event     string         `json:"event" enum:"exception_raised" doc:"An exception is blocking the port. This cancels any armed cutover."`
 		Exception eventException `json:"exception"`
 	}
 	eventException struct {
-		Kind   string `json:"kind" enum:"rejected,jeopardy,conflict" doc:"Refused by the losing provider, late, or disputed at the registry."`
-		Side   string `json:"side,omitempty" enum:"losing,gaining" doc:"Who says so."`
-		Reason string `json:"reason" doc:"What is wrong, and what to correct."`
-		Since  string `json:"since,omitempty" format:"date-time" doc:"Left out, now."`
+		Kind   string `json:"kind" enum:"rejected,jeopardy,conflict" doc:"The exception type. rejected: the losing provider rejected the order. jeopardy: the FOC date is at risk. conflict: the port is disputed at the NPAC."`
+		Side   string `json:"side,omitempty" enum:"losing,gaining" doc:"The provider that raised the exception."`
+		Reason string `json:"reason" doc:"The problem and how to correct it."`
+		Since  string `json:"since,omitempty" format:"date-time" doc:"When the exception was raised. Default: now."`
 	}
 	eventExceptionCleared struct {
-		Event  string `json:"event" enum:"exception_cleared" doc:"Jeopardy or conflict is over. A rejection ends when the order is submitted again."`
+		Event  string `json:"event" enum:"exception_cleared" doc:"A jeopardy or conflict was resolved. To clear a rejection, resubmit the order."`
 		Kind   string `json:"kind" enum:"jeopardy,conflict"`
-		Side   string `json:"side,omitempty" enum:"losing,gaining" doc:"Who lifts it; for six hours only the losing provider lifts a conflict."`
+		Side   string `json:"side,omitempty" enum:"losing,gaining" doc:"The provider that cleared the exception. For the first six hours, only the losing provider can clear a conflict."`
 		Reason string `json:"reason"`
 	}
 	eventCancelAsked struct {
-		Event  string `json:"event" enum:"cancel_asked" doc:"Somebody wants the port cancelled."`
-		By     string `json:"by,omitempty" doc:"Who; left out, whose token this is."`
+		Event  string `json:"event" enum:"cancel_asked" doc:"Cancellation of the port was requested."`
+		By     string `json:"by,omitempty" doc:"Who requested the cancellation. Default: the token's name."`
 		Reason string `json:"reason"`
 	}
 	eventCancelWithdrawn struct {
-		Event string `json:"event" enum:"cancel_withdrawn" doc:"The port is wanted after all."`
+		Event string `json:"event" enum:"cancel_withdrawn" doc:"The cancellation request was withdrawn."`
 	}
 	eventCancelConfirmed struct {
-		Event string `json:"event" enum:"cancel_confirmed" doc:"The carriers have cancelled the port."`
+		Event string `json:"event" enum:"cancel_confirmed" doc:"The carriers confirmed the cancellation."`
 	}
 	eventActivationSeen struct {
-		Event   string   `json:"event" enum:"activation_seen" doc:"Numbers are active at the gaining provider."`
-		Numbers []string `json:"numbers,omitempty" doc:"Which ones, also ranges; left out, all of the order." example:"+12025550100"`
+		Event   string   `json:"event" enum:"activation_seen" doc:"Numbers were activated at the gaining provider."`
+		Numbers []string `json:"numbers,omitempty" doc:"The activated numbers and ranges. Default: all numbers in the order." example:"+12025550100"`
 	}
 	eventServiceChanged struct {
-		Event   string `json:"event" enum:"service_changed" doc:"How a thing of the checklist stands. A port settles only when its 911 address is done or not needed."`
+		Event   string `json:"event" enum:"service_changed" doc:"The status of a checklist item changed. A port cannot settle until e911 is done or not_needed."`
 		Service string `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
 		State   string `json:"state" enum:"open,done,not_needed"`
 	}
 	eventSnapbackAsked struct {
-		Event  string `json:"event" enum:"snapback_asked" doc:"An activated port goes back to the losing provider."`
-		By     string `json:"by,omitempty" doc:"Who wants it; left out, whose token this is."`
+		Event  string `json:"event" enum:"snapback_asked" doc:"A snapback was requested, which returns ported numbers to the losing provider."`
+		By     string `json:"by,omitempty" doc:"Who requested the snapback. Default: the token's name."`
 		Reason string `json:"reason"`
 	}
 )

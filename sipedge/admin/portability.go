@@ -13,35 +13,35 @@ type PortabilityDesk interface {
 
 // PortabilityCheck asks whether numbers can be taken over.
 type PortabilityCheck struct {
-	Numbers []string `json:"numbers" minItems:"1" maxItems:"100" doc:"E.164 numbers and ranges, \"+12025550100 - +12025550109\"; at most 100 numbers." example:"[\"+12025550100\"]"`
-	Carrier string   `json:"carrier,omitempty" maxLength:"128" doc:"One of carriers.accounts. Left out, all that can be asked."`
+	Numbers []string `json:"numbers" minItems:"1" maxItems:"100" doc:"E.164 numbers and ranges, such as \"+12025550100 - +12025550109\". The limit is 100 numbers." example:"[\"+12025550100\"]"`
+	Carrier string   `json:"carrier,omitempty" maxLength:"128" doc:"An account name from carriers.accounts. Default: all accounts that support portability checks."`
 }
 
 // Portability is what carriers say about taking numbers over.
 type Portability struct {
-	Numbers []PortableNumber `json:"numbers" doc:"Each number once for every carrier, by number."`
+	Numbers []PortableNumber `json:"numbers" doc:"One result for each number and carrier, sorted by number."`
 }
 
 // PortableNumber is what one carrier says about one number.
 type PortableNumber struct {
 	PublicNumber string   `json:"public_number" example:"+12025550100"`
-	Carrier      string   `json:"carrier" doc:"That would take the number over." example:"telnyx"`
+	Carrier      string   `json:"carrier" doc:"The prospective gaining carrier." example:"telnyx"`
 	Portable     string   `json:"portable" enum:"yes,no,unknown"`
-	ServedBy     string   `json:"served_by,omitempty" doc:"Who has the number: the carrier's word, else the number record's." example:"North Telecom"`
+	ServedBy     string   `json:"served_by,omitempty" doc:"The current provider, as reported by the carrier or else taken from the number record." example:"North Telecom"`
 	NumberType   string   `json:"number_type" enum:"local,mobile,toll_free"`
-	Process      string   `json:"process" doc:"By which the number moves."`
-	Blocks       []string `json:"blocks,omitempty" doc:"What is known to keep it from moving."`
-	Brings       []string `json:"brings,omitempty" doc:"What the customer has to bring."`
-	OnDemand     bool     `json:"on_demand,omitempty" doc:"The carrier activates it when it is asked to."`
-	Days         int      `json:"days,omitempty" doc:"That the losing provider takes at least."`
+	Process      string   `json:"process" doc:"The porting process that applies to the number."`
+	Blocks       []string `json:"blocks,omitempty" doc:"Known issues that block the port."`
+	Brings       []string `json:"brings,omitempty" doc:"Documents and information that the customer must provide."`
+	OnDemand     bool     `json:"on_demand,omitempty" doc:"Whether the carrier supports on-demand activation."`
+	Days         int      `json:"days,omitempty" doc:"The minimum number of days that the losing provider needs."`
 }
 
 // PortabilityBy asks carriers about numbers.
 func PortabilityBy(d PortabilityDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "check-portability", Method: http.MethodPost, Path: "/v1/portability", Tag: "orders", Errors: []int{404, 422, 502, 503}, Within: time.Minute, Reads: true, Role: Operator,
-			Summary: "Ask the carriers whether numbers can be taken over, before there is an order",
-			Text:    "Says who serves each number, by which process it moves, what blocks it and what the customer has to bring. Some carriers charge for a look-up, so it takes the role operator."},
+			Summary: "Check whether numbers can be ported before creating an order",
+			Text:    "Returns each number's current provider, porting process, blocking issues and customer requirements. Requires the operator role because some carriers charge for lookups."},
 			func(ctx context.Context, in *struct{ Body PortabilityCheck }) (Portability, error) {
 				return d.Portability(ctx, in.Body)
 			})

@@ -15,12 +15,12 @@ import (
 // stable word for programs, Detail a sentence that says what to do, Errors one
 // entry per mistake.
 type Problem struct {
-	Type    string    `json:"type" format:"uri" doc:"Names the kind of problem; its end is because." example:"tag:speakops.com,2026:sipedge:wrong_role"`
-	Title   string    `json:"title" doc:"The meaning of the status." example:"Forbidden"`
-	Status  int       `json:"status" doc:"The HTTP status, again." example:"403"`
-	Because string    `json:"because" doc:"One stable word that says why." example:"wrong_role"`
-	Detail  string    `json:"detail" doc:"What went wrong here, and what to do."`
-	Errors  []Mistake `json:"errors,omitempty" doc:"Every mistake found, one by one."`
+	Type    string    `json:"type" format:"uri" doc:"A URI that identifies the error type. It ends with the because value." example:"tag:speakops.com,2026:sipedge:wrong_role"`
+	Title   string    `json:"title" doc:"The HTTP status text." example:"Forbidden"`
+	Status  int       `json:"status" doc:"The HTTP status code." example:"403"`
+	Because string    `json:"because" doc:"A stable, machine-readable error code." example:"wrong_role"`
+	Detail  string    `json:"detail" doc:"What went wrong and how to fix it."`
+	Errors  []Mistake `json:"errors,omitempty" doc:"The individual errors."`
 
 	retry time.Duration
 	cause error
@@ -28,8 +28,8 @@ type Problem struct {
 
 // Mistake is one of several things wrong with a request or a configuration.
 type Mistake struct {
-	Location string `json:"location,omitempty" doc:"Where, such as body.level." example:"body.level"`
-	Message  string `json:"message" doc:"What is wrong there."`
+	Location string `json:"location,omitempty" doc:"The location of the error, such as body.level." example:"body.level"`
+	Message  string `json:"message" doc:"A description of the error."`
 }
 
 const problemType = "tag:speakops.com,2026:sipedge:" // RFC 4151
@@ -113,7 +113,7 @@ var refusals = map[int]string{
 
 // What the library says is one word; this says what to do about it.
 var advice = map[string]string{
-	"validation failed": "the request is not as the OpenAPI document at /openapi.yaml has it; correct what errors lists and send it again",
+	"validation failed": "the request does not match the schema in /openapi.yaml; fix the listed errors and try again",
 }
 
 func init() {

@@ -15,7 +15,7 @@ type RehearsalReader interface {
 func RehearsalsOf(d RehearsalReader) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-rehearsal", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/rehearsal", Tag: "cutovers", Errors: []int{404, 503},
-			Summary: "The last rehearsal of a cutover, passed or not"},
+			Summary: "Get the most recent rehearsal of a cutover"},
 			func(ctx context.Context, in *CutoverPath) (Rehearsal, error) {
 				r, err := d.LastRehearsal(ctx, in.Cutover)
 				r.Failures, r.Edges, r.Lint.Findings = some(r.Failures), some(r.Edges), some(r.Lint.Findings)

@@ -22,7 +22,7 @@ type RestartWaiter interface {
 // Reloaded is the answer to a reload that took force.
 type Reloaded struct {
 	Reloaded       bool     `json:"reloaded"`
-	WaitForRestart []string `json:"wait_for_restart,omitempty" doc:"Keys that have changed since the edge started, and are read only then."`
+	WaitForRestart []string `json:"wait_for_restart,omitempty" doc:"Changed keys that take effect only after a restart."`
 }
 
 // ReloadBy lets the configuration be read again.
@@ -30,11 +30,11 @@ func ReloadBy(r Reloader) Resource {
 	var one sync.Mutex
 	return func(a *API) {
 		handle(a, Op{ID: "reload", Method: http.MethodPost, Path: "/v1/reload", Tag: "config",
-			Summary: "Read the configuration again, and put it into force as a whole or not at all",
+			Summary: "Reload the configuration atomically",
 			Errors:  []int{http.StatusConflict, http.StatusUnprocessableEntity},
 		}, func(ctx context.Context, _ *struct{}) (Reloaded, error) {
 			if !one.TryLock() {
-				return Reloaded{}, NewProblem(http.StatusConflict, "reload_in_progress", "another reload is in progress; ask again").RetryAfter(time.Second)
+				return Reloaded{}, NewProblem(http.StatusConflict, "reload_in_progress", "another reload is in progress; try again shortly").RetryAfter(time.Second)
 			}
 			defer one.Unlock()
 			// It outlives a client that hangs up: half a reload is none.
@@ -42,7 +42,7 @@ func ReloadBy(r Reloader) Resource {
 			defer cancel()
 			if err := r.Reload(ctx); err != nil {
 				return Reloaded{}, NewProblem(http.StatusUnprocessableEntity, "config_refused",
-					"the configuration was not loaded and the old one stays in force; correct what errors lists, see `sipedge check`").Listing(err)
+					"the reload failed and the previous configuration is still in effect; fix the listed errors and validate the file with `sipedge check`").Listing(err)
 			}
 			out := Reloaded{Reloaded: true}
 			if w, ok := r.(RestartWaiter); ok {

@@ -70,13 +70,13 @@ func (s *Server) find(w *begun, r *http.Request) error {
 	handler.ServeHTTP(told, r)
 	if allowed := http.Header(told).Get("Allow"); allowed != "" {
 		w.Header().Set("Allow", allowed)
-		return NewProblem(http.StatusMethodNotAllowed, "wrong_method", "this path takes %s", allowed)
+		return NewProblem(http.StatusMethodNotAllowed, "wrong_method", "method not allowed; this path supports %s", allowed)
 	}
 	return none
 }
 
 func nothingThere() *Problem {
-	return NewProblem(http.StatusNotFound, "no_such_path", "there is nothing at this path; /openapi.yaml lists what there is")
+	return NewProblem(http.StatusNotFound, "no_such_path", "path not found; see /openapi.yaml for the available endpoints")
 }
 
 // told is an answer of which only the headers are wanted.
@@ -141,9 +141,9 @@ func (s *Server) whole(rule rule, w *begun, r *http.Request) (*http.Request, err
 		var large *http.MaxBytesError
 		switch {
 		case errors.As(err, &large):
-			return r, NewProblem(http.StatusRequestEntityTooLarge, "body_too_large", "the body is larger than %d bytes; send less at once", rule.maxBody)
+			return r, NewProblem(http.StatusRequestEntityTooLarge, "body_too_large", "the request body exceeds the limit of %d bytes; split it into smaller requests", rule.maxBody)
 		case err != nil:
-			return r, NewProblem(http.StatusBadRequest, "bad_request", "the body did not arrive whole; send it again")
+			return r, NewProblem(http.StatusBadRequest, "bad_request", "the request body was incomplete; send the request again")
 		}
 		r.Body = io.NopCloser(bytes.NewReader(body))
 		r = r.WithContext(context.WithValue(r.Context(), bodyKey{}, body))
@@ -206,5 +206,5 @@ func (s *Server) survive(w *begun, r *http.Request) {
 	if w.code != 0 {
 		panic(http.ErrAbortHandler)
 	}
-	writeProblem(w, NewProblem(http.StatusInternalServerError, "internal", "this request failed inside the edge; its log says why"))
+	writeProblem(w, NewProblem(http.StatusInternalServerError, "internal", "internal error; see the edge's log for details"))
 }

@@ -10,26 +10,26 @@ type Status struct {
 	Edge      string     `json:"edge" example:"edge-1"`
 	Version   string     `json:"version,omitempty"`
 	Started   time.Time  `json:"started"`
-	Config    string     `json:"config,omitempty" doc:"Digest or path of the configuration in force."`
-	LoadedAt  *time.Time `json:"config_loaded,omitempty" doc:"When it took force."`
+	Config    string     `json:"config,omitempty" doc:"The digest or path of the active configuration."`
+	LoadedAt  *time.Time `json:"config_loaded,omitempty" doc:"When the configuration was loaded."`
 	Draining  bool       `json:"draining"`
 	Listeners []Listener `json:"listeners" nullable:"false"`
 
-	InFlight int `json:"in_flight" doc:"INVITEs without a final answer."`
-	Held     int `json:"held" doc:"Of these, waiting for the clock."`
+	InFlight int `json:"in_flight" doc:"INVITEs that are waiting for a final response."`
+	Held     int `json:"held" doc:"INVITEs in progress that are held because of clock uncertainty."`
 	Dialogs  int `json:"dialogs"`
 
-	Calls []SideCalls `json:"calls,omitempty" doc:"What became of them on each side, within the last minute."`
+	Calls []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`
 
 	Numbers       int     `json:"numbers"`
-	TableAge      float64 `json:"table_age_seconds" doc:"Since the store last confirmed the table; a year stands for never."`
-	ClockError    float64 `json:"clock_error_seconds" doc:"How wrong store time may be here, either way."`
+	TableAge      float64 `json:"table_age_seconds" doc:"The time since the number table was last synced with Redis. A value of one year means that it has never synced."`
+	ClockError    float64 `json:"clock_error_seconds" doc:"The maximum error, in either direction, of this edge's estimate of Redis time."`
 	RecordsLost   uint64  `json:"records_lost"`
-	RecordsFailed string  `json:"records_error,omitempty" doc:"Why records are not written now."`
+	RecordsFailed string  `json:"records_error,omitempty" doc:"Why call records cannot currently be written."`
 	Panics        uint64  `json:"panics"`
 
-	OverrideCount int            `json:"override_count,omitempty" doc:"Overrides that have not expired."`
-	Overrides     []NumberRecord `json:"overrides,omitempty" doc:"The 20 of them that end first."`
+	OverrideCount int            `json:"override_count,omitempty" doc:"The number of unexpired overrides."`
+	Overrides     []NumberRecord `json:"overrides,omitempty" doc:"The 20 overrides that expire soonest."`
 }
 
 // Listener is one SIP socket.
@@ -43,7 +43,7 @@ type Listener struct {
 // StatusOf shows one edge.
 func StatusOf(r StatusReader) Resource {
 	return func(a *API) {
-		show(a, Op{ID: "get-status", Path: "/v1/status", Tag: "status", Summary: "This edge at a glance"}, func() Status {
+		show(a, Op{ID: "get-status", Path: "/v1/status", Tag: "status", Summary: "Get the status of this edge"}, func() Status {
 			s := r.Status()
 			s.Listeners = some(s.Listeners)
 			return s

@@ -14,29 +14,29 @@ type TestCaller interface {
 
 // TestCallTo says what a test call is for.
 type TestCallTo struct {
-	Side string `json:"routing_authority,omitempty" enum:"legacy,speakops" doc:"Forces the call to this side; left out, the edge decides as for any call."`
+	Side string `json:"routing_authority,omitempty" enum:"legacy,speakops" doc:"Force the call to this side. Default: normal routing."`
 }
 
 // TestCall is how a test call went.
 type TestCall struct {
 	PublicNumber string   `json:"public_number"`
 	Answered     bool     `json:"answered"`
-	Code         int      `json:"code,omitempty" doc:"The final response; left out when none came."`
-	Side         string   `json:"routing_authority,omitempty" doc:"Which side got it; left out where the edge does not tell the test trunk (trust.diagnostics)."`
+	Code         int      `json:"code,omitempty" doc:"The final SIP response code. Omitted if there was no final response."`
+	Side         string   `json:"routing_authority,omitempty" doc:"The side that received the call. Omitted unless the test trunk has trust.diagnostics enabled."`
 	Gateway      string   `json:"gateway,omitempty"`
 	Because      string   `json:"because,omitempty"`
-	Heard        bool     `json:"heard" doc:"The other end was heard, and not only silence."`
-	Call         string   `json:"call,omitempty" doc:"For its ladder."`
-	SetupMS      int64    `json:"setup_ms" doc:"From the INVITE to the final response."`
-	Problems     []string `json:"problems" nullable:"false" doc:"What to look at."`
+	Heard        bool     `json:"heard" doc:"Whether audio other than silence was received from the far end."`
+	Call         string   `json:"call,omitempty" doc:"The call's ID, for getting its ladder."`
+	SetupMS      int64    `json:"setup_ms" doc:"The time from the INVITE to the final response, in milliseconds."`
+	Problems     []string `json:"problems" nullable:"false" doc:"Problems detected during the call."`
 }
 
 // TestCallsBy places test calls.
 func TestCallsBy(c TestCaller) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "test-number", Method: http.MethodPost, Path: "/v1/numbers/{number}/test", Tag: "numbers", Errors: []int{409, 422}, Within: 30 * time.Second,
-			Summary: "Call a number now, and say which side answered and whether it was heard",
-			Text:    "The call is placed as the trunk of cutover.test_trunk, through a listener of this edge, and rings whoever answers the number."},
+			Summary: "Place a test call and report which side answered and whether there was audio",
+			Text:    "Places a real call from the trunk set in cutover.test_trunk through one of this edge's listeners. The call rings the number's actual destination."},
 			func(ctx context.Context, in *struct {
 				NumberPath
 				Body TestCallTo

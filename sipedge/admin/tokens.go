@@ -58,10 +58,10 @@ func (s *Server) SetTokens(tokens []Token) error {
 	for _, t := range tokens {
 		sum, err := hex.DecodeString(strings.TrimPrefix(t.Hash, "sha256:"))
 		if err != nil || len(sum) != sha256.Size {
-			return fmt.Errorf("admin: token %q: hash is not the SHA-256 of a token in hex; `sipedge token` prints token and hash", t.Name)
+			return fmt.Errorf("admin: token %q: hash is not a hex-encoded SHA-256 digest; generate a token and its hash with `sipedge token`", t.Name)
 		}
 		if t.Role < Viewer || t.Role > Approver {
-			return fmt.Errorf("admin: token %q: no role; use viewer, operator or approver", t.Name)
+			return fmt.Errorf("admin: token %q: role is missing or invalid; use viewer, operator or approver", t.Name)
 		}
 		ring.keys = append(ring.keys, key{t.Name, t.Role, [sha256.Size]byte(sum), t.Subject})
 	}

@@ -11,9 +11,9 @@ type Trunk struct {
 	Profile    string   `json:"profile" example:"twilio"`
 	Sources    []string `json:"sources,omitempty"`
 	TLSSubject string   `json:"tls_subject,omitempty"`
-	Up         int      `json:"up" doc:"Calls that hold a place."`
-	Concurrent int      `json:"concurrent,omitempty" doc:"Of so many; absent for no limit."`
-	CPS        float64  `json:"cps,omitempty" doc:"Calls per second; absent for no limit."`
+	Up         int      `json:"up" doc:"Active calls that count toward the limit."`
+	Concurrent int      `json:"concurrent,omitempty" doc:"The concurrent call limit. Omitted if unlimited."`
+	CPS        float64  `json:"cps,omitempty" doc:"The calls-per-second limit. Omitted if unlimited."`
 	Burst      int      `json:"burst,omitempty"`
 }
 
@@ -26,7 +26,7 @@ type TrunkList struct {
 // TrunksOf shows trunks and their limits.
 func TrunksOf(l TrunkLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-trunks", Path: "/v1/trunks", Tag: "trunks", Summary: "Every trunk and how much of its limits is used"},
+		listOf(a, Op{ID: "list-trunks", Path: "/v1/trunks", Tag: "trunks", Summary: "List trunks with their limits and current usage"},
 			func(context.Context) ([]Trunk, error) { return l.Trunks(), nil },
 			func(x *Trunk) string { return x.Trunk },
 			func(page []Trunk, p Paging) TrunkList { return TrunkList{page, p} })

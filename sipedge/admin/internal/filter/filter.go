@@ -68,7 +68,7 @@ func splitAlternatives(expression string) (conditions []string) {
 func compileCondition(t reflect.Type, text string) (predicate, error) {
 	m := conditionStart.FindStringSubmatch(text)
 	if m == nil {
-		return nil, fmt.Errorf("want FIELD=VALUE, or one of the operators != ~ < >; the fields are %s", fieldNames(t))
+		return nil, fmt.Errorf("expected FIELD=VALUE or a condition with !=, ~, < or >; valid fields: %s", fieldNames(t))
 	}
 	name, op, value := m[1], m[2], text[len(m[0]):]
 	var path [][]int
@@ -76,7 +76,7 @@ func compileCondition(t reflect.Type, text string) (predicate, error) {
 	for part := range strings.SplitSeq(name, ".") {
 		var ok bool
 		if field, ok = fields(t)[part]; !ok {
-			return nil, fmt.Errorf("unknown field %q; the fields are %s", part, cmp.Or(fieldNames(t), "none at this level"))
+			return nil, fmt.Errorf("unknown field %q; valid fields: %s", part, cmp.Or(fieldNames(t), "none at this level"))
 		}
 		path, t = append(path, field.Index), elem(field.Type)
 	}

@@ -62,7 +62,7 @@ func TestCompile(t *testing.T) {
 
 func TestCompileErrors(t *testing.T) {
 	for expression, want := range map[string]string{
-		"": "want FIELD=VALUE", "acme": "want FIELD=VALUE", "id=a|cnt=1": "the fields are count, customer, due, id, last, notes, ready, tags",
+		"": "expected FIELD=VALUE", "acme": "expected FIELD=VALUE", "id=a|cnt=1": "valid fields: count, customer, due, id, last, notes, ready, tags",
 		"secret=x": "unknown field", "id.x=1": "unknown field", "notes=x": "one of its fields: kind", "notes.kind=late": "not one of rejected,jeopardy",
 		"ready=yes": "not true or false", "count>many": "not a number", "due<monday": "not a time", "id<b": "numbers and times only",
 	} {
