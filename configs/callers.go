@@ -24,7 +24,7 @@ func ReadCallers(list []string) (c Callers, err error) {
 		}
 		n, err := e164.Parse(number)
 		if err != nil {
-			return c, fmt.Errorf("%q is neither a number such as +12025550199 nor the beginning of numbers such as +675*", text)
+			return c, fmt.Errorf("%q is not a number such as +12025550199 or a prefix such as +675*", text)
 		}
 		for range len(number) - len(strings.TrimSuffix(text, "*")) {
 			n /= 10

@@ -72,19 +72,19 @@ func (c *checker) carriers() {
 		path := at("carriers.accounts", i)
 		c.id(under(path, "name"), a.Name)
 		if first, twice := names[a.Name]; twice && a.Name != "" {
-			c.mistake(under(path, "name"), fmt.Sprintf("%s is already the carrier on line %d", quote(a.Name), c.lineOf(at("carriers.accounts", first))), "give each its own name, and say type: "+carrierTypes[0])
+			c.mistake(under(path, "name"), fmt.Sprintf("%s is already used by the account on line %d", quote(a.Name), c.lineOf(at("carriers.accounts", first))), "give each account a unique name and set its type, such as type: "+carrierTypes[0])
 		}
 		names[a.Name] = i
 		if kind := under(path, "type"); a.Type != "" {
 			c.enum(kind, a.Type, carrierTypes...)
 		} else if a.Name != "" && !slices.Contains(carrierTypes, a.Name) {
-			c.mistake(kind, "is missing", "write which API it speaks: "+strings.Join(carrierTypes, ", "))
+			c.mistake(kind, "is missing", "set it to one of "+strings.Join(carrierTypes, ", "))
 		}
 		c.carrierURL(under(path, "url"), a.URL)
 		c.carrierPortal(under(path, "portal"), a.Portal)
 		if a.Zone != "" {
 			if _, err := time.LoadLocation(a.Zone); err != nil {
-				c.mistake(under(path, "zone"), c.show(under(path, "zone"), a.Zone)+" is no time zone", "write an IANA name such as America/Chicago")
+				c.mistake(under(path, "zone"), c.show(under(path, "zone"), a.Zone)+" is not a valid time zone", "use an IANA name such as America/Chicago")
 			}
 		}
 		c.carrierCredentials(path, &a)
@@ -100,12 +100,12 @@ func (c *checker) carrierCredentials(path string, a *Carrier) {
 	c.carrierURL(under(path, "token_url"), a.TokenURL)
 	switch oauth := a.ClientID != "" || !a.ClientSecret.IsZero() || a.TokenURL != ""; {
 	case oauth && (a.ClientID == "" || a.ClientSecret.IsZero()):
-		c.mistake(path, "has incomplete OAuth credentials", "give both client_id and client_secret")
+		c.mistake(path, "has incomplete OAuth credentials", "set both client_id and client_secret")
 	case oauth && a.TokenURL == "" && (a.URL != "" || kind != "bandwidth" && kind != "sinch"):
-		c.mistake(under(path, "token_url"), "is missing", "give the OAuth token endpoint; it has a default only for bandwidth and sinch without url")
+		c.mistake(under(path, "token_url"), "is missing", "set it to the OAuth token endpoint (only bandwidth and sinch have a default, and only if url is not set)")
 	case oauth || !a.Token.IsZero():
 	case a.Username == "" || a.Password.IsZero():
-		c.mistake(path, "has no credentials", "give token, username and password, or client_id and client_secret")
+		c.mistake(path, "has no credentials", "set token, or username and password, or client_id and client_secret")
 	case kind == "bandwidth" && a.URL == "":
 		c.warn(under(path, "password"), "Bandwidth retired API passwords on 2026-12-02; use client_id and client_secret")
 	}
@@ -117,12 +117,12 @@ func (c *checker) carrierURL(path, text string) {
 	}
 	u, err := url.Parse(text)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		c.mistake(path, c.show(path, text)+" is not a web address", "write https://host/path")
+		c.mistake(path, c.show(path, text)+" is not a valid URL", "use the form https://host/path")
 		return
 	}
 	addr, err := netip.ParseAddr(u.Hostname())
 	if u.Scheme == "http" && !strings.EqualFold(u.Hostname(), "localhost") && (err != nil || !addr.IsLoopback()) {
-		c.mistake(path, "sends credentials in the clear", "write https://")
+		c.mistake(path, "would send credentials unencrypted", "use an https:// URL")
 	}
 }
 
@@ -130,9 +130,9 @@ func (c *checker) carrierPortal(path, text string) {
 	switch u, err := url.Parse(text); {
 	case text == "":
 	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || !strings.Contains(text, "{id}"):
-		c.mistake(path, "is not the web address of an order", "write https://host/path, with {id} for the order's number")
+		c.mistake(path, "is not a valid order URL", "use the form https://host/path, with {id} in place of the order ID")
 	case u.User != nil:
-		c.mistake(path, "has credentials in it", "remove them: everybody who may look at an order sees this link")
+		c.mistake(path, "contains credentials", "remove them, because anyone who can view an order can see this link")
 	}
 }
 
@@ -140,20 +140,20 @@ func (c *checker) carrierPortal(path, text string) {
 func (c *checker) carrierNeeds(path string, a *Carrier) {
 	kind := cmp.Or(a.Type, a.Name)
 	if (kind == "bandwidth" || kind == "sinch") && a.Account == "" {
-		c.mistake(under(path, "account"), "is missing", "write the account or project number that stands in the paths of its API")
+		c.mistake(under(path, "account"), "is missing", "set it to the account or project ID used in the carrier's API paths")
 	}
 	if kind == "twilio" && !a.Webhook.Key.IsZero() && a.Webhook.URL == "" {
-		c.mistake(under(path, "webhook.url"), "is missing", "write the address that twilio calls: it signs it")
+		c.mistake(under(path, "webhook.url"), "is missing", "set it to the URL that Twilio calls, which is needed to verify webhook signatures")
 	}
 	if kind != "other" {
 		return
 	}
 	if a.AutoImport {
-		c.mistake(under(path, "auto_import"), "is not supported for type other, which has no order list", "remove it")
+		c.mistake(under(path, "auto_import"), "is not supported for type other, which cannot list orders", "remove it")
 	}
 	for _, needed := range [][2]string{{"url", a.URL}, {"path", a.Path}, {"fields.status", a.Fields["status"]}, {"fields.numbers", a.Fields["numbers"]}} {
 		if needed[1] == "" {
-			c.mistake(under(path, needed[0]), "is missing", "type other wants url, path, states, and fields with status and numbers")
+			c.mistake(under(path, needed[0]), "is missing", "type other requires url, path, states, fields.status and fields.numbers")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(a.Fields)) {

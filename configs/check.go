@@ -78,9 +78,9 @@ var idForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
 func (c *checker) id(path, value string) {
 	switch {
 	case value == "":
-		c.mistake(path, "is missing", "give it a short unique name")
+		c.mistake(path, "is missing", "set a short, unique name")
 	case !idForm.MatchString(value):
-		c.mistake(path, c.show(path, value)+" cannot be a name here", "use up to 63 letters, digits, dots, - and _, beginning with a letter or digit")
+		c.mistake(path, c.show(path, value)+" is not a valid name", "use up to 63 letters, digits, dots, hyphens and underscores, starting with a letter or digit")
 	}
 }
 
@@ -88,26 +88,26 @@ func (c *checker) enum(path, value string, allowed ...string) bool {
 	if slices.Contains(allowed, value) {
 		return true
 	}
-	c.mistake(path, c.show(path, value)+" is not known here", suggest(value, allowed))
+	c.mistake(path, c.show(path, value)+" is not a valid value", suggest(value, allowed))
 	return false
 }
 
 func (c *checker) positive(path string, d time.Duration) bool {
 	if d <= 0 {
-		c.mistake(path, fmt.Sprintf("%s is not a time span that can pass", d), "write a duration longer than 0, such as 2s")
+		c.mistake(path, fmt.Sprintf("%s is not a positive duration", d), "use a value such as 2s")
 	}
 	return d > 0
 }
 
 func (c *checker) rate(path string, perSecond float64) {
 	if perSecond < 0 || perSecond > 1e6 || math.IsNaN(perSecond) {
-		c.mistake(path, fmt.Sprintf("%g is not a rate", perSecond), "write calls per second from 0 to 1000000")
+		c.mistake(path, fmt.Sprintf("%g is out of range", perSecond), "use a rate from 0 to 1000000 calls per second")
 	}
 }
 
 func (c *checker) between(path string, value, low, high int) {
 	if value < low || value > high {
-		c.mistake(path, fmt.Sprintf("%d is out of range", value), fmt.Sprintf("write a number from %d to %d", low, high))
+		c.mistake(path, fmt.Sprintf("%d is out of range", value), fmt.Sprintf("use a number from %d to %d", low, high))
 	}
 }
 
@@ -120,8 +120,8 @@ func (c *checker) shorter(a, b string, da, db time.Duration, why string) {
 	if !c.given(a) {
 		path = b
 	}
-	c.mistake(path, fmt.Sprintf("%s of %s is not shorter than %s of %s: %s", leaf(a), da, leaf(b), db, why),
-		"shorten "+leaf(a)+" or lengthen "+leaf(b))
+	c.mistake(path, fmt.Sprintf("%s (%s) must be shorter than %s (%s), or %s", leaf(a), da, leaf(b), db, why),
+		"decrease "+leaf(a)+" or increase "+leaf(b))
 }
 
 func leaf(path string) string {
@@ -137,13 +137,13 @@ func (c *checker) identity() {
 	id := c.edge.Edge
 	c.id("edge.id", id.ID)
 	if id.DataDir == "" {
-		c.mistake("edge.data_dir", "is empty", "name a folder that survives restarts, such as /var/lib/sipedge")
+		c.mistake("edge.data_dir", "is empty", "set it to a persistent directory, such as /var/lib/sipedge")
 	}
 	c.positive("edge.drain_timeout", id.DrainTimeout)
 	if len(id.TokenKeys) == 0 {
 		if !c.reported("edge.token_keys") {
-			c.warn("edge", "no token_keys: route tokens are sealed with a key made at start, so calls in progress cannot be "+
-				"routed after a restart or by another edge; give all edges of a site the same 32-byte key")
+			c.warn("edge", "token_keys is not set, so a temporary key is generated at startup and active calls cannot be "+
+				"routed after a restart or by another edge; configure the same 32-byte key on every edge")
 		}
 	}
 	seen := map[[32]byte]int{}
@@ -154,11 +154,11 @@ func (c *checker) identity() {
 		}
 		key, err := s.Key()
 		if err != nil {
-			c.mistake(path, err.Error(), "make one with: head -c 32 /dev/urandom > token.key")
+			c.mistake(path, err.Error(), "generate one with: head -c 32 /dev/urandom > token.key")
 			continue
 		}
 		if first, twice := seen[key]; twice {
-			c.mistake(path, "is the same key as "+at("edge.token_keys", first), "list each key once")
+			c.mistake(path, "is a duplicate of "+at("edge.token_keys", first), "list each key once")
 		}
 		seen[key] = i
 	}
@@ -168,7 +168,7 @@ func (c *checker) identity() {
 func (c *checker) readable(path, file string) ([]byte, bool) {
 	data, err := c.readFile(file)
 	if err != nil {
-		c.mistake(path, "cannot be read: "+plainError(err), "make the file readable for the user the edge runs as, or correct the path")
+		c.mistake(path, "cannot be read: "+plainError(err), "check the path and make sure that the edge's user can read the file")
 		return nil, false
 	}
 	return data, true
@@ -179,13 +179,13 @@ func (c *checker) pair(path, cert string, key Secret) {
 	certPath, keyPath := under(path, "cert"), under(path, "key")
 	if cert == "" {
 		if !key.IsZero() {
-			c.mistake(certPath, "is missing, though there is a key", "name the certificate's PEM file")
+			c.mistake(certPath, "is required when key is set", "set it to the path of the PEM certificate")
 		}
 		return
 	}
 	pem, ok := c.readable(certPath, cert)
 	if key.IsZero() {
-		c.mistake(keyPath, "is missing, though there is a cert", `write key: "file:PATH" with the certificate's private key in PEM`)
+		c.mistake(keyPath, "is required when cert is set", `set key: "file:PATH" to the certificate's PEM private key`)
 		return
 	}
 	if !ok {
@@ -193,7 +193,7 @@ func (c *checker) pair(path, cert string, key Secret) {
 	}
 	if _, err := tls.X509KeyPair(pem, []byte(key.Reveal())); err != nil {
 		// The library's errors name what is wrong without showing the key.
-		c.mistake(certPath, "does not go with its key: "+plainError(err), "give the PEM certificate (its chain behind it) and the key it was made for")
+		c.mistake(certPath, "cannot be loaded with its key: "+plainError(err), "provide a PEM certificate, followed by its chain, and the matching private key")
 	}
 }
 
@@ -203,6 +203,6 @@ func (c *checker) authorities(path, file string) {
 		return
 	}
 	if pem, ok := c.readable(path, file); ok && !x509.NewCertPool().AppendCertsFromPEM(pem) {
-		c.mistake(path, "holds no certificate", "name a PEM file with one or more CA certificates")
+		c.mistake(path, "contains no certificates", "use a PEM file with one or more CA certificates")
 	}
 }

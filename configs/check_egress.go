@@ -20,7 +20,7 @@ const placeholders = "{number}, {destination}, {caller} and {customer}"
 // userTemplate checks the user part of a URI, which may contain placeholders.
 func (c *checker) userTemplate(path, user string) {
 	if !userPart.MatchString(placeholder.ReplaceAllString(user, "")) {
-		c.mistake(path, "has an invalid user part", "use URI characters and the placeholders "+placeholders+"; put a password under auth")
+		c.mistake(path, "has an invalid user part", "use only valid URI characters and the placeholders "+placeholders+"; passwords belong under auth")
 	}
 }
 
@@ -30,20 +30,20 @@ func (c *checker) addressing(path string, e Egress) {
 	if key := under(path, "to_uri"); e.ToURI != "" && e.ToURI != "request_uri" {
 		user, server := (&Gateway{URI: e.ToURI}).SplitURI()
 		if _, err := ParseHop(server); err != nil {
-			c.mistake(key, c.show(key, e.ToURI)+" is not a SIP URI", `write request_uri, or a URI such as "sip:{number}@example.com"`)
+			c.mistake(key, c.show(key, e.ToURI)+" is not a SIP URI", `use request_uri or a URI such as "sip:{number}@example.com"`)
 		} else {
 			c.userTemplate(key, user)
 		}
 	}
 	if key := under(path, "from_host"); e.FromHost != "" {
 		if _, _, err := splitHostPort(e.FromHost); err != nil {
-			c.mistake(key, c.show(key, e.FromHost)+" is not a host", "write a name or an address, such as example.com")
+			c.mistake(key, c.show(key, e.FromHost)+" is not a valid host", "use a host name or IP address, such as example.com")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.HeadersAdd)) {
 		if unknown := otherPlaceholder.FindString(placeholder.ReplaceAllString(e.HeadersAdd[name], "")); unknown != "" {
 			key := under(under(path, "headers_add"), name)
-			c.warn(key, c.show(key, unknown)+" is sent as it is written; the placeholders are "+placeholders)
+			c.warn(key, c.show(key, unknown)+" is not a placeholder and will be sent as is; valid placeholders are "+placeholders)
 		}
 	}
 }
@@ -53,12 +53,12 @@ func (c *checker) gatewayAuth(path string, a *GatewayAuth) {
 		return
 	}
 	if key := under(path, "username"); a.Username == "" {
-		c.mistake(key, "is missing", "write the username that the gateway expects")
+		c.mistake(key, "is missing", "set it to the username that the gateway expects")
 	} else if strings.ContainsFunc(a.Username, func(r rune) bool { return r < ' ' || r > '~' }) {
-		c.mistake(key, "contains a character that a SIP header cannot carry", "use printable ASCII")
+		c.mistake(key, "contains a character that is not allowed in a SIP header", "use printable ASCII")
 	}
 	if key := under(path, "password"); !c.given(key) {
-		c.mistake(key, "is missing", `write password: "file:PATH" or "${NAME}"`)
+		c.mistake(key, "is missing", `set it to "file:PATH" or "${NAME}"`)
 	}
 }
 
@@ -68,17 +68,17 @@ func (c *checker) destinations(path string, r *Route) (uris bool) {
 	var policy routing.DestinationPolicy
 	for i, entry := range r.Destinations.Allow {
 		if err := policy.Allow(entry); err != nil {
-			c.mistake(at(key, i), c.show(at(key, i), entry)+" "+err.Error(), `write entries such as 198.51.100.0/24, pbx.example.com or "+1415"`)
+			c.mistake(at(key, i), c.show(at(key, i), entry)+" "+err.Error(), `use entries such as 198.51.100.0/24, pbx.example.com or "+1415"`)
 		}
 	}
 	switch templates := len(r.Gateways) - len(r.Servers()); {
 	case templates > 1:
-		c.mistake(under(path, "gateways"), "more than one gateway has uri "+DestinationURI, "keep one")
+		c.mistake(under(path, "gateways"), "more than one gateway has uri "+DestinationURI, "keep only one")
 	case templates == 1 && !policy.AllowsURIs():
-		c.mistake(key, "lists no network or domain, so the gateway with uri "+DestinationURI+" is never used", "list where your customers' PBXs are")
+		c.mistake(key, "lists no network or domain, so the gateway with uri "+DestinationURI+" is never used", "add the networks or domains of your customers' PBXs")
 	case templates == 0 && policy.AllowsURIs() && r.DestinationTemplate().Auth != nil:
-		c.warn(key, "every allowed SIP URI destination can challenge for the credentials of gateway "+r.Gateways[0].ID+
-			`; to prevent that, add a gateway with uri: "`+DestinationURI+`" and its own auth, or none`)
+		c.warn(key, "any allowed SIP URI destination can send a digest challenge for the credentials of gateway "+r.Gateways[0].ID+
+			`; to prevent this, add a gateway with uri: "`+DestinationURI+`" and either separate credentials or none`)
 	}
 	return policy.AllowsURIs()
 }

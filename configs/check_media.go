@@ -64,11 +64,11 @@ func (c *checker) media() {
 		addr netip.Addr
 	}{{"media.address", m.Address}, {"media.address6", m.Address6}} {
 		if a.addr.IsValid() && (a.addr.IsUnspecified() || a.addr.IsMulticast()) {
-			c.mistake(a.path, a.addr.String()+" is no address media could be sent to", "write the public address of this host")
+			c.mistake(a.path, a.addr.String()+" is not a unicast address", "use this host's public IP address")
 		}
 	}
 	if m.Address.IsValid() && m.Address6.IsValid() && m.Address.Is4() == m.Address6.Is4() {
-		c.mistake("media.address6", m.Address6.String()+" is of the same family as media.address", "write one IPv4 and one IPv6 address, or media.address alone")
+		c.mistake("media.address6", m.Address6.String()+" is in the same address family as media.address", "use one IPv4 and one IPv6 address, or set only media.address")
 	}
 	for i := range c.edge.Routes {
 		c.routeMedia(under(at("routes", i), "media"), &c.edge.Routes[i])
@@ -89,13 +89,13 @@ func (c *checker) media() {
 	}
 }
 
-const onlyAnchored = "has no effect, because none of its calls is anchored; set media: anchor on the trunk or the route"
+const onlyAnchored = "has no effect because no calls that use it are anchored; set media: anchor on the trunk or route"
 
 func (c *checker) listenerMedia(path string, a netip.Addr) {
 	switch {
 	case !a.IsValid():
 	case a.IsUnspecified() || a.IsMulticast() || a.Is4In6() || a.Zone() != "":
-		c.mistake(path, a.String()+" cannot be written into SDP", "write an IPv4 or IPv6 address of this host that the listener's peers can reach")
+		c.mistake(path, a.String()+" cannot be used in SDP", "use an IPv4 or IPv6 address of this host that the listener's peers can reach")
 	case !c.edge.HasMedia():
 		c.warn(path, onlyAnchored)
 	}
@@ -110,13 +110,13 @@ func (c *checker) gatewayMedia(path string, r *Route, g *Gateway) {
 		c.enum(path, g.Egress.SRTP, "passthrough", "required", "never")
 	}
 	if g.bridgesSRTP() && r.Media == "direct" {
-		c.mistake(path, g.Egress.SRTP+" needs the media to pass through the edge, but the route has media: direct", "remove one of the two")
+		c.mistake(path, quote(g.Egress.SRTP)+" requires the edge to relay media, but the route has media: direct", "remove one of the two settings")
 	}
 	switch hop, err := ParseHop(g.URI); {
 	case g.Egress.SRTP == "required" && err == nil && hop.Transport != "tls":
-		c.warn(path, "required: SRTP keys travel to this gateway without TLS, where anyone on the path can read them; add transport=tls to its uri")
+		c.warn(path, "SRTP keys are sent to this gateway without TLS and can be intercepted; add transport=tls to its uri")
 	case g.Egress.SRTP == "never" && !c.trunksCanUseTLS():
-		c.warn(path, "never: SRTP keys travel to callers without TLS, where anyone on the path can read them; let trunks that offer SRTP use a TLS listener")
+		c.warn(path, "SRTP keys are sent to callers without TLS and can be intercepted; use a TLS listener for trunks that offer SRTP")
 	}
 }
 
@@ -132,11 +132,11 @@ func (c *checker) routeMedia(path string, r *Route) {
 	}
 	c.enum(path, r.Media, "anchor", "direct")
 	if r.Builtin != "" {
-		c.mistake(path, "a built-in route answers calls itself and relays nothing", "leave media out")
+		c.mistake(path, "does not apply to a built-in route, which answers calls without relaying media", "remove it")
 	}
 	for i := range c.edge.Trunks {
 		if t := &c.edge.Trunks[i]; t.Hide && r.Media == "direct" {
-			c.warn(path, fmt.Sprintf("direct: calls of trunk %s are anchored all the same, because it hides what lies behind the edge", t.ID))
+			c.warn(path, fmt.Sprintf("direct is ignored for calls from trunk %s, because hide: true requires anchored media", t.ID))
 		}
 	}
 }
@@ -144,11 +144,11 @@ func (c *checker) routeMedia(path string, r *Route) {
 // anchored asks whether there are ports for what the trunks may send.
 func (c *checker) anchored(m Media) {
 	if !m.Address.IsValid() {
-		needs := "media: anchor and test lines need it"
+		needs := "it is required for media: anchor and test lines"
 		if slices.ContainsFunc(c.edge.Routes, func(r Route) bool { return r.bridgesSRTP() }) {
-			needs = "egress.srtp needs it, because the edge relays the media of such routes"
+			needs = "it is required for egress.srtp, which makes the edge relay media"
 		}
-		c.mistake("media.address", "is missing, and "+needs, "write the address that the peers send media to")
+		c.mistake("media.address", "is missing, but "+needs, "set it to the IP address that peers should send media to")
 		return
 	}
 	first, last := int(m.Ports.First), int(m.Ports.Last)
@@ -160,17 +160,17 @@ func (c *checker) anchored(m Media) {
 			continue
 		}
 		if t.Limits.Concurrent == 0 {
-			c.warn(under(at("trunks", i), "limits.concurrent"), fmt.Sprintf("0, no limit: media.ports %s has room for %d calls with one stream each; beyond that calls are sent elsewhere", m.Ports, calls))
+			c.warn(under(at("trunks", i), "limits.concurrent"), fmt.Sprintf("is unlimited, but media.ports %s supports only %d single-stream calls; additional calls are rejected so that the carrier can fail over", m.Ports, calls))
 		}
 		asked += t.Limits.Concurrent
 	}
 	if asked > calls {
-		c.warn("media.ports", fmt.Sprintf("%s has room for %d calls with one stream each (two pairs per stream), and the anchored trunks may send %d; the rest is sent elsewhere", m.Ports, calls, asked))
+		c.warn("media.ports", fmt.Sprintf("%s supports only %d single-stream calls (two port pairs each), but anchored trunks allow %d; additional calls are rejected so that the carrier can fail over", m.Ports, calls, asked))
 	}
 	for i, l := range c.edge.SIP.Listen {
 		port := l.Address.Port()
 		if l.Transport == "udp" && port >= m.Ports.First && port <= m.Ports.Last {
-			c.mistake("media.ports", fmt.Sprintf("%s contains port %d, on which sip.listen[%d] listens", m.Ports, port, i), "move one of the two")
+			c.mistake("media.ports", fmt.Sprintf("%s includes port %d, which is used by sip.listen[%d]", m.Ports, port, i), "change the range or the listener's port")
 		}
 	}
 }

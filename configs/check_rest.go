@@ -18,37 +18,37 @@ func (c *checker) redis() {
 	for i, a := range r.Addresses {
 		path := at("redis.addresses", i)
 		if strings.Contains(a, "@") {
-			c.mistake(path, "an address with a credential in it", "write host:port here, and username and password beside it")
+			c.mistake(path, "must not contain credentials", "use host:port, and set redis.username and redis.password separately")
 		} else if _, port, err := splitHostPort(a); err != nil {
-			c.mistake(path, c.show(path, a)+" "+err.Error(), "write host:port, such as 127.0.0.1:6379")
+			c.mistake(path, c.show(path, a)+" "+err.Error(), "use host:port, such as 127.0.0.1:6379")
 		} else if port == 0 {
-			c.mistake(path, c.show(path, a)+" has no port", "write host:port, such as 127.0.0.1:6379")
+			c.mistake(path, c.show(path, a)+" has no port", "use host:port, such as 127.0.0.1:6379")
 		}
 	}
 	switch {
 	case len(r.Addresses) == 0 && r.Mode != "embedded":
-		c.mistake("redis.addresses", "no address", `write addresses: [ "127.0.0.1:6379" ]`)
+		c.mistake("redis.addresses", "is empty", `add an address, such as "127.0.0.1:6379"`)
 	case len(r.Addresses) > 1 && r.Mode == "standalone":
-		c.mistake("redis.addresses", "a standalone Redis has one address", "write mode: sentinel or mode: cluster, or keep one address")
+		c.mistake("redis.addresses", "standalone mode allows only one address", "remove the others, or set mode to sentinel or cluster")
 	}
 	if r.Mode == "sentinel" && r.SentinelMaster == "" {
-		c.mistake("redis.sentinel_master", "is missing", "write the master's name as the Sentinels know it")
+		c.mistake("redis.sentinel_master", "is missing", "set it to the master name configured in Sentinel")
 	}
 	if r.Mode != "sentinel" && r.SentinelMaster != "" {
-		c.mistake("redis.sentinel_master", "only mode: sentinel uses it", "remove it or write mode: sentinel")
+		c.mistake("redis.sentinel_master", "applies only to sentinel mode", "remove it or set mode: sentinel")
 	}
 	c.between("redis.db", r.DB, 0, 15)
 	if r.DB != 0 && r.Mode == "cluster" {
-		c.mistake("redis.db", "a cluster has only database 0", "remove it")
+		c.mistake("redis.db", "Redis Cluster supports only database 0", "remove it")
 	}
 	if !idForm.MatchString(r.Prefix) {
-		c.mistake("redis.prefix", c.show("redis.prefix", r.Prefix)+" cannot begin a key", "use letters, digits, dots, - and _")
+		c.mistake("redis.prefix", c.show("redis.prefix", r.Prefix)+" is not a valid key prefix", "use letters, digits, dots, hyphens and underscores")
 	}
 	if r.TLS != nil {
 		c.clientTLS("redis.tls", *r.TLS)
 	}
 	if r.Writer != nil && r.Writer.Username == "" && r.Writer.Password.IsZero() && !c.reported("redis.writer.password") {
-		c.mistake("redis.writer", "a writer needs a credential of its own", `write writer: { username: NAME, password: "file:PATH" }`)
+		c.mistake("redis.writer", "has no credentials", `set writer: { username: NAME, password: "file:PATH" }`)
 	}
 }
 
@@ -57,7 +57,7 @@ func (c *checker) clientTLS(path string, t ClientTLS) {
 	c.authorities(under(path, "ca"), t.CA)
 	c.cipherSuites(under(path, "cipher_suites"), t.CipherSuites)
 	if p := under(path, "server_name"); t.ServerName != "" && !isHost(t.ServerName) {
-		c.mistake(p, c.show(p, t.ServerName)+" is not a host name", "write the name in the peer's certificate")
+		c.mistake(p, c.show(p, t.ServerName)+" is not a valid host name", "use the name in the peer's certificate")
 	}
 }
 
@@ -69,7 +69,7 @@ func (c *checker) egress(path string, e Egress, hop Hop) {
 		p := under(under(path, "headers_add"), name)
 		c.header(p, name, false)
 		if strings.ContainsFunc(value, func(r rune) bool { return r < ' ' && r != '\t' || r == 0x7f }) {
-			c.mistake(p, "the value holds a line end or another control character", "write it on one line")
+			c.mistake(p, "contains a line break or other control character", "keep the value on one line")
 		}
 	}
 	for i, name := range e.HeadersStrip {
@@ -77,7 +77,7 @@ func (c *checker) egress(path string, e Egress, hop Hop) {
 	}
 	if tlsPath := under(path, "tls"); c.given(tlsPath) {
 		if hop.Transport != "tls" && hop.Transport != "" {
-			c.mistake(tlsPath, "the gateway is reached over "+hop.Transport, "remove tls or write ;transport=tls in its uri")
+			c.mistake(tlsPath, "applies only to TLS, but the gateway uses "+hop.Transport, "remove tls or add ;transport=tls to the gateway's uri")
 		}
 		c.clientTLS(tlsPath, e.TLS)
 	}
@@ -97,9 +97,9 @@ func (c *checker) header(path, name string, prefix bool) {
 	}
 	switch {
 	case !headerForm.MatchString(bare):
-		c.mistake(path, c.show(path, name)+" is not a header name", "write a name such as X-Customer")
+		c.mistake(path, c.show(path, name)+" is not a valid header name", "use a name such as X-Customer")
 	case structural.MatchString(bare):
-		c.mistake(path, c.show(path, name)+" holds the call together and is the edge's own to write", "remove it")
+		c.mistake(path, c.show(path, name)+" is a core SIP header that the edge manages", "remove it")
 	}
 }
 
@@ -117,7 +117,7 @@ func (c *checker) timing() {
 	if e.Cutover.OverrideMax != 0 {
 		c.positive("cutover.override_max", e.Cutover.OverrideMax)
 	}
-	c.shorter("cutover.guard", "cutover.lead", e.Cutover.Guard, e.Cutover.Lead, "no edge could acknowledge in time")
+	c.shorter("cutover.guard", "cutover.lead", e.Cutover.Guard, e.Cutover.Lead, "edges cannot acknowledge a change in time")
 	c.enum("cutover.init", e.Cutover.Init, "explicit", "auto")
 	c.enum("cutover.preflight", e.Cutover.Preflight, "page", "hold")
 	for i, name := range e.Cutover.AcceptedWarnings { // those that describe a site, not one port
@@ -143,13 +143,13 @@ func (c *checker) testTrunk() {
 		case t.ID != id:
 			continue
 		case !t.Trust.TestOverride:
-			c.mistake(path, fmt.Sprintf("trunk %s may not choose a side", id), "give it trust: { test_override: true }, or name one that has it")
+			c.mistake(path, fmt.Sprintf("trunk %s does not allow test overrides", id), "set trust: { test_override: true } on it, or use a trunk that has this setting")
 		case t.Digest != nil || t.TLSSubject != "":
-			c.mistake(path, fmt.Sprintf("trunk %s is known by a password or a certificate", id), "name one that is known by its sources alone")
+			c.mistake(path, fmt.Sprintf("trunk %s requires a password or client certificate", id), "use a trunk that is identified only by its sources")
 		}
 		return
 	}
-	c.mistake(path, fmt.Sprintf("there is no trunk %s", id), "name one of trunks")
+	c.mistake(path, fmt.Sprintf("unknown trunk %s", id), "use the ID of a trunk listed under trunks")
 }
 
 // Admits says whether a trunk's calls may come from an address, whatever the port.
@@ -161,14 +161,14 @@ func (c *checker) limits() {
 	l := c.edge.Limits
 	c.positive("limits.setup_deadline", l.SetupDeadline)
 	c.positive("limits.max_call_duration", l.MaxCallDuration)
-	c.shorter("limits.setup_deadline", "limits.max_call_duration", l.SetupDeadline, l.MaxCallDuration, "a call could end while it is set up")
+	c.shorter("limits.setup_deadline", "limits.max_call_duration", l.SetupDeadline, l.MaxCallDuration, "a call could reach its maximum duration during setup")
 	c.rate("limits.per_number.cps", l.PerNumber.CPS)
 	c.between("limits.per_number.concurrent", l.PerNumber.Concurrent, 0, 10_000_000)
 	c.rate("limits.per_caller.cps", l.PerCaller.CPS)
 	c.between("limits.per_caller.concurrent", l.PerCaller.Concurrent, 0, 10_000_000)
 	for i, one := range l.BlockedCallers {
 		if _, err := ReadCallers([]string{one}); err != nil {
-			c.mistake(at("limits.blocked_callers", i), err.Error(), "write one number a line, with + and country code")
+			c.mistake(at("limits.blocked_callers", i), err.Error(), "use one per entry, starting with + and the country code")
 		}
 	}
 	c.rate("limits.unknown_source.cps", l.UnknownSource.CPS)
@@ -182,7 +182,7 @@ func (c *checker) admin() {
 	a := c.edge.Admin
 	if a.TLS != nil {
 		if a.TLS.Cert == "" {
-			c.mistake("admin.tls.cert", "is missing", "name the certificate's PEM file")
+			c.mistake("admin.tls.cert", "is missing", "set it to the path of the PEM certificate")
 		} else {
 			c.pair("admin.tls", a.TLS.Cert, a.TLS.Key)
 		}
@@ -195,22 +195,22 @@ func (c *checker) admin() {
 		path := at("admin.tokens", i)
 		c.id(under(path, "name"), t.Name)
 		if first, twice := names[strings.ToLower(t.Name)]; twice && t.Name != "" {
-			c.mistake(under(path, "name"), fmt.Sprintf("%s is already the token on line %d", quote(t.Name), c.lineOf(at("admin.tokens", first))), "give each its own name")
+			c.mistake(under(path, "name"), fmt.Sprintf("%s is already used by the token on line %d", quote(t.Name), c.lineOf(at("admin.tokens", first))), "give each token a unique name")
 		}
 		names[strings.ToLower(t.Name)] = i
 		hash := strings.ToLower(strings.TrimPrefix(t.Hash, "sha256:"))
 		if first, twice := hashes[hash]; twice && t.Usable() {
-			c.mistake(under(path, "hash"), fmt.Sprintf("is already the hash on line %d", c.lineOf(at("admin.tokens", first))), "give each person a separate token: sipedge token NAME --role ROLE")
+			c.mistake(under(path, "hash"), fmt.Sprintf("is already used by the token on line %d", c.lineOf(at("admin.tokens", first))), "give each person a separate token: sipedge token NAME --role ROLE")
 		}
 		hashes[hash] = i
 		if first, twice := subjects[t.OIDC]; twice && t.OIDC != "" {
-			c.mistake(under(path, "oidc"), fmt.Sprintf("%s is already the subject on line %d", quote(t.OIDC), c.lineOf(at("admin.tokens", first))), "name each person once: changes that take two people compare them")
+			c.mistake(under(path, "oidc"), fmt.Sprintf("%s is already used by the token on line %d", quote(t.OIDC), c.lineOf(at("admin.tokens", first))), "list each person only once, so that the two-person rule can be enforced")
 		}
 		subjects[t.OIDC] = i
 		c.enum(under(path, "role"), t.Role, "viewer", "operator", "approver")
 		if !t.Usable() && (t.OIDC == "" || t.Hash != "") {
 			// Not a mistake: it lets nobody in, and the edge can still carry calls.
-			c.warn(under(path, "hash"), "is not a SHA-256 in hex, so no token of this name is accepted; sipedge token makes one and prints its hash")
+			c.warn(under(path, "hash"), "is not a hex-encoded SHA-256 digest, so this token cannot be used; generate a token and its hash with sipedge token")
 		}
 	}
 }
@@ -221,12 +221,12 @@ func (c *checker) provider(o *OIDC) {
 	}
 	u, err := url.Parse(o.Issuer)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		c.mistake("admin.oidc.issuer", fmt.Sprintf("%s is no address", quote(o.Issuer)), "write the provider's issuer, such as https://id.example.com")
+		c.mistake("admin.oidc.issuer", fmt.Sprintf("%s is not a valid URL", quote(o.Issuer)), "use the provider's issuer URL, such as https://id.example.com")
 	} else if ip, err := netip.ParseAddr(u.Hostname()); u.Scheme == "http" && u.Hostname() != "localhost" && (err != nil || !ip.IsLoopback()) {
-		c.mistake("admin.oidc.issuer", "is asked in the clear, where anybody on the way can log in as anybody", "write https://")
+		c.mistake("admin.oidc.issuer", "is not encrypted, so an attacker on the network could log in as any user", "use an https:// URL")
 	}
 	if o.ClientID == "" {
-		c.mistake("admin.oidc.client_id", "is missing", "write the id under which the provider knows the console")
+		c.mistake("admin.oidc.client_id", "is missing", "set it to the client ID that the provider issued for the console")
 	}
 }
 
@@ -240,15 +240,15 @@ func (c *checker) exposed(a Admin) {
 	if !a.Listen.IsValid() || a.Listen.Addr().IsLoopback() || a.TLS != nil && len(a.Tokens) > 0 {
 		return
 	}
-	problem := "and has no tls: tokens travel in the clear"
+	problem := "without TLS, which exposes tokens"
 	if a.TLS != nil {
-		problem = "and has no tokens: nobody is asked who he is"
+		problem = "without authentication, because admin.tokens is empty"
 	}
-	if problem = a.Listen.String() + " can be reached from other machines " + problem; a.Insecure {
+	if problem = a.Listen.String() + " is reachable from other hosts " + problem; a.Insecure {
 		c.warn("admin.insecure", problem)
 		return
 	}
-	c.mistake("admin.listen", problem, "give admin tls and tokens, listen on 127.0.0.1, or write insecure: true")
+	c.mistake("admin.listen", problem, "configure admin.tls and admin.tokens, listen on 127.0.0.1, or set admin.insecure: true")
 }
 
 func (c *checker) telemetry() {
@@ -256,32 +256,32 @@ func (c *checker) telemetry() {
 	c.enum("telemetry.log.level", t.Log.Level, "debug", "info", "warn", "error")
 	c.enum("telemetry.log.format", t.Log.Format, "json", "text")
 	if t.OTLP.Sample < 0 || t.OTLP.Sample > 1 {
-		c.mistake("telemetry.otlp.sample", fmt.Sprintf("%g is not a share", t.OTLP.Sample), "write a number from 0 to 1")
+		c.mistake("telemetry.otlp.sample", fmt.Sprintf("%g is out of range", t.OTLP.Sample), "use a fraction from 0 to 1")
 	}
 	if a := t.HEP.Address; a != "" {
 		if _, port, err := splitHostPort(strings.TrimPrefix(a, "tcp://")); err != nil || port == 0 {
-			c.mistake("telemetry.hep.address", c.show("telemetry.hep.address", a)+" is not host:port", "write host:port, such as homer.example.net:9060, or tcp://host:port for a stream, which costs less")
+			c.mistake("telemetry.hep.address", c.show("telemetry.hep.address", a)+" is not in host:port format", "use an address such as homer.example.net:9060, or tcp://host:port for TCP, which has less overhead")
 		}
 	}
 	if e := t.OTLP.Endpoint; e != "" {
 		if u, err := url.Parse(e); strings.Contains(e, "://") && (err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "") {
-			c.mistake("telemetry.otlp.endpoint", c.show("telemetry.otlp.endpoint", e)+" is no http or https address", "write http://host:4318 for OTLP over HTTP, host:4317 for gRPC")
+			c.mistake("telemetry.otlp.endpoint", c.show("telemetry.otlp.endpoint", e)+" is not a valid HTTP or HTTPS URL", "use http://host:4318 for OTLP over HTTP, or host:4317 for gRPC")
 		} else if _, port, err := splitHostPort(e); !strings.Contains(e, "://") && (err != nil || port == 0) {
-			c.mistake("telemetry.otlp.endpoint", c.show("telemetry.otlp.endpoint", e)+" is not host:port", "write host:4317 for OTLP over gRPC, http://host:4318 for HTTP")
+			c.mistake("telemetry.otlp.endpoint", c.show("telemetry.otlp.endpoint", e)+" is not in host:port format", "use host:4317 for OTLP over gRPC, or http://host:4318 for HTTP")
 		}
 	}
 	if t.HEP.Agent < 0 || t.HEP.Agent > 1<<32-1 {
-		c.mistake("telemetry.hep.agent", fmt.Sprintf("%d is no capture agent id", t.HEP.Agent), "write a number from 0 to 4294967295")
+		c.mistake("telemetry.hep.agent", fmt.Sprintf("%d is not a valid capture agent ID", t.HEP.Agent), "use a number from 0 to 4294967295")
 	}
 	if m := t.Ladders.Memory; m != 0 && (m < 1<<20 || m > 4<<30) {
-		c.mistake("telemetry.ladders.memory", m.String()+" is out of range", "write 0 to keep none, or 1MiB to 4GiB")
+		c.mistake("telemetry.ladders.memory", m.String()+" is out of range", "use a size from 1MiB to 4GiB, or 0 to disable ladders")
 	}
 	if n := t.Ladders.PerTrunk; n < 1 || n > 100_000 {
-		c.mistake("telemetry.ladders.per_trunk", fmt.Sprintf("%d is out of range", n), "write 1 to 100000")
+		c.mistake("telemetry.ladders.per_trunk", fmt.Sprintf("%d is out of range", n), "use a number from 1 to 100000")
 	}
 	c.enum("records.decisions", r.Decisions, "file", "none")
 	c.enum("records.cdr", r.CDR, "file", "none")
 	if r.MaxBytes < 1<<20 {
-		c.mistake("records.max_bytes", r.MaxBytes.String()+" holds hardly any record", "write at least 1MiB")
+		c.mistake("records.max_bytes", r.MaxBytes.String()+" is too small", "use at least 1MiB")
 	}
 }

@@ -13,7 +13,7 @@ import (
 func (c *checker) routes() {
 	all := c.edge.Routes
 	if len(all) == 0 {
-		c.mistake("routes", "no route: no call could go anywhere", "add one for each authority, legacy and speakops")
+		c.mistake("routes", "at least one route is required", "add one for each side, legacy and speakops")
 	}
 	ids, gateways := map[string]int{}, map[string]string{}
 	for i := range all {
@@ -23,7 +23,7 @@ func (c *checker) routes() {
 		for j, g := range all[i].Gateways {
 			id := at(under(path, "gateways"), j) + ".id"
 			if first, twice := gateways[g.ID]; twice && g.ID != "" {
-				c.mistake(id, fmt.Sprintf("%s is already the gateway on line %d", c.show(id, g.ID), c.lineOf(first)), "give each gateway of this edge its own id")
+				c.mistake(id, fmt.Sprintf("%s is already used by the gateway on line %d", c.show(id, g.ID), c.lineOf(first)), "give each gateway an ID that is unique across all routes")
 			} else {
 				gateways[g.ID] = id
 			}
@@ -36,10 +36,10 @@ func (c *checker) route(path string, r *Route) {
 	c.enum(under(path, "authority"), r.Authority, "legacy", "speakops")
 	target := under(path, "target")
 	if c.enum(target, r.Target, "direct_sip", "shadow_did", "rn_pinned", "pstn_same_tn") && r.Target != "direct_sip" && r.Authority == "speakops" {
-		c.mistake(target, "only a legacy route has a target", "remove it")
+		c.mistake(target, "applies only to legacy routes", "remove it")
 	}
 	if r.Target == "pstn_same_tn" {
-		c.warn(target, "the same number dialled over the PSTN comes back to this edge once the port is active: the route is refused from activating on")
+		c.warn(target, "once a port is active, dialing the same number over the PSTN loops back to this edge, so this route rejects calls to numbers that are activating or already ported")
 	}
 	l := c.listenerRef(under(path, "listener"), r.Listener)
 	if r.Builtin != "" {
@@ -47,10 +47,10 @@ func (c *checker) route(path string, r *Route) {
 		return
 	}
 	if r.Line != "" {
-		c.mistake(under(path, "line"), "only a builtin route has a line", "add builtin: testline, or remove it")
+		c.mistake(under(path, "line"), "applies only to built-in routes", "add builtin: testline, or remove it")
 	}
 	if uris := c.destinations(path, r); len(r.Gateways) == 0 && !uris {
-		c.mistake(under(path, "gateways"), "no gateway", "add one, such as { id: lg1, uri: \"sip:192.0.2.20:5060\" }")
+		c.mistake(under(path, "gateways"), "at least one gateway is required", "add one, such as { id: lg1, uri: \"sip:192.0.2.20:5060\" }")
 	}
 	for i := range r.Gateways {
 		c.gateway(at(under(path, "gateways"), i), &r.Gateways[i], l)
@@ -65,17 +65,17 @@ func (c *checker) builtin(path string, r *Route) {
 	c.enum(under(path, "builtin"), r.Builtin, "testline")
 	if r.Line != "" {
 		if _, err := testline.Parse(r.Line); err != nil {
-			c.mistake(under(path, "line"), err.Error(), "name one of them")
+			c.mistake(under(path, "line"), err.Error(), "")
 		}
 	}
 	if c.given(under(path, "rescue")) {
-		c.mistake(under(path, "rescue"), "a builtin route has no gateways that could fail", "remove it")
+		c.mistake(under(path, "rescue"), "does not apply to a built-in route, which has no gateways", "remove it")
 	}
 	if key := under(path, "destinations"); c.given(key) {
-		c.mistake(key, "a builtin route calls no destination", "remove it")
+		c.mistake(key, "does not apply to a built-in route", "remove it")
 	}
 	if len(r.Gateways) > 0 {
-		c.mistake(under(path, "gateways"), "a builtin route answers itself", "remove the gateways or the builtin")
+		c.mistake(under(path, "gateways"), "a built-in route cannot have gateways", "remove either gateways or builtin")
 	}
 }
 
@@ -85,10 +85,10 @@ func (c *checker) routeTimers(path string, r *Route) {
 	c.positive(progress, r.Progress)
 	c.positive(ring, r.RingTimeout)
 	c.positive(budget, r.FailoverBudget)
-	c.shorter(noAnswer, budget, r.NoAnswer, r.FailoverBudget, "no second gateway could ever be tried")
-	c.shorter(progress, budget, r.Progress, r.FailoverBudget, "no gateway could be tried after one that only says 100")
-	c.shorter(budget, "limits.setup_deadline", r.FailoverBudget, c.edge.Limits.SetupDeadline, "the call would be over before it")
-	c.shorter(ring, "limits.setup_deadline", r.RingTimeout, c.edge.Limits.SetupDeadline, "the call would be over before it rings out")
+	c.shorter(noAnswer, budget, r.NoAnswer, r.FailoverBudget, "there is no time to try a second gateway")
+	c.shorter(progress, budget, r.Progress, r.FailoverBudget, "there is no time to fail over from a gateway that sends only 100 Trying")
+	c.shorter(budget, "limits.setup_deadline", r.FailoverBudget, c.edge.Limits.SetupDeadline, "call setup times out before failover finishes")
+	c.shorter(ring, "limits.setup_deadline", r.RingTimeout, c.edge.Limits.SetupDeadline, "call setup times out while the phone is still ringing")
 }
 
 // Finals that are the callee's own word: no other gateway may be asked then.
@@ -100,11 +100,11 @@ func (c *checker) failover(path string, r *Route) {
 	for i, code := range r.FailoverOn {
 		switch p := at(on, i); {
 		case code < 400 || code > 699:
-			c.mistake(p, fmt.Sprintf("%d is not a failure response", code), "list codes from 400 to 699")
+			c.mistake(p, fmt.Sprintf("%d is not a failure response code", code), "use codes from 400 to 699")
 		case slices.Contains(userFinals, code):
-			c.mistake(p, fmt.Sprintf("%d is the callee's own answer and never tried elsewhere", code), "remove it")
+			c.mistake(p, fmt.Sprintf("%d is a definitive response from the called party and cannot trigger failover", code), "remove it")
 		case seen[code]:
-			c.mistake(p, fmt.Sprintf("%d is listed twice", code), "list it once")
+			c.mistake(p, fmt.Sprintf("%d is listed twice", code), "remove the duplicate")
 		}
 		seen[code] = true
 	}
@@ -118,20 +118,20 @@ func (c *checker) rescue(path string, r *Route) {
 	c.rate(under(path, "cps"), r.Rescue.CPS)
 	c.between(under(path, "burst"), r.Rescue.Burst, 0, 100000)
 	if c.given(path) && r.Rescue.CPS == 0 {
-		c.mistake(path, "allows no call at all", "write how many calls a second it may take, such as cps: 5, or remove it")
+		c.mistake(path, "allows no calls because cps is 0", "set a rate such as cps: 5, or remove rescue")
 	}
 	for i, code := range r.Rescue.On {
 		switch p := at(under(path, "on"), i); {
 		case r.Authority == "legacy" && !slices.Contains(letGo, code):
-			c.mistake(p, fmt.Sprintf("%d does not say that the losing carrier has let go of a number", code), "list some of 404, 410, 480 and 604")
+			c.mistake(p, fmt.Sprintf("%d does not indicate that the losing carrier has disconnected a number", code), "use 404, 410, 480 or 604")
 		case r.Authority == "speakops" && code != 408 && code/100 != 5:
-			c.mistake(p, fmt.Sprintf("%d does not say that SpeakOps is down", code), "list 408 and codes from 500 to 599")
+			c.mistake(p, fmt.Sprintf("%d does not indicate that SpeakOps is down", code), "use 408 or codes from 500 to 599")
 		case slices.Contains(r.Rescue.On[:i], code):
-			c.mistake(p, fmt.Sprintf("%d is listed twice", code), "list it once")
+			c.mistake(p, fmt.Sprintf("%d is listed twice", code), "remove the duplicate")
 		}
 	}
 	if r.Rescue.On != nil && len(r.Rescue.On) == 0 {
-		c.mistake(under(path, "on"), "no final at all", "list some, or remove it for the usual ones")
+		c.mistake(under(path, "on"), "is empty", "list at least one response code, or remove the key to use the defaults")
 	}
 }
 
@@ -156,7 +156,7 @@ func (c *checker) gateway(path string, g *Gateway, l *Listener) {
 		return
 	}
 	if g.URI == "" {
-		c.mistake(uri, "is missing", `write uri: "sip:192.0.2.20:5060;transport=udp"`)
+		c.mistake(uri, "is missing", `set it to a URI such as "sip:192.0.2.20:5060;transport=udp"`)
 		return
 	}
 	user, server := g.SplitURI()
@@ -177,12 +177,12 @@ func (c *checker) reachable(path string, hop Hop, l *Listener) {
 	switch {
 	case hop.Transport == "":
 	case l != nil && l.Transport != hop.Transport:
-		c.mistake(path, fmt.Sprintf("wants %s, but the route's listener %s speaks %s", hop.Transport, l.Name, l.Transport), "name a listener of that transport, or none")
+		c.mistake(path, fmt.Sprintf("uses %s, but the route's listener %s uses %s", hop.Transport, l.Name, l.Transport), "choose a listener with the same transport, or remove listener from the route")
 	case l == nil && !c.transportListens(hop.Transport):
-		c.mistake(path, "wants "+hop.Transport+", but no listener speaks it", "add a "+hop.Transport+" listener: the gateway's requests inside a call come back to it")
+		c.mistake(path, "uses "+hop.Transport+", but no listener has that transport", "add a "+hop.Transport+" listener to receive the gateway's in-dialog requests")
 	}
 	if own := c.ownListener(hop); own != "" {
-		c.mistake(path, "is this edge's own listener "+own+": every call would come back", "write the gateway's address")
+		c.mistake(path, "points to this edge's own listener "+quote(own)+", so every call would loop", "use the gateway's address")
 	}
 }
 
@@ -216,8 +216,8 @@ func (c *checker) bothSides() {
 			}
 			path := at(under(at("routes", i), "gateways"), j)
 			if first, ok := seen[hop]; ok && first.authority != r.Authority {
-				c.mistake(under(path, "uri"), fmt.Sprintf("is also a gateway of %s (line %d), but this route is %s: one call could reach the wrong side", first.authority, c.lineOf(first.path), r.Authority),
-					"give each side its own gateways or its own user part, or give the legacy route target: shadow_did")
+				c.mistake(under(path, "uri"), fmt.Sprintf("is also used by a %s route (line %d), so calls on this %s route could reach the wrong side", first.authority, c.lineOf(first.path), r.Authority),
+					"use a different gateway or URI user part for each side, or set target: shadow_did on the legacy route")
 				continue
 			}
 			seen[hop] = owner{r.Authority, path}
@@ -235,7 +235,7 @@ func (c *checker) defaultRoute(authority, id string) {
 	var known []string
 	for _, r := range c.edge.Routes {
 		if r.ID == id && r.Authority != authority && id != "" {
-			c.mistake(path, fmt.Sprintf("route %s belongs to authority %s", r.ID, r.Authority), "name a route of authority "+authority)
+			c.mistake(path, fmt.Sprintf("route %s belongs to the %s side", r.ID, r.Authority), "use a route with authority: "+authority)
 			return
 		}
 		if r.Authority == authority {
@@ -245,9 +245,9 @@ func (c *checker) defaultRoute(authority, id string) {
 	switch {
 	case slices.Contains(known, id):
 	case id != "":
-		c.mistake(path, "there is no route "+c.show(path, id), suggest(id, known))
+		c.mistake(path, "unknown route "+c.show(path, id), suggest(id, known))
 	case !c.reported(path) && !c.reported("defaults"):
-		c.warn("defaults", "no default route for "+authority+": calls for its numbers that name no route are refused")
+		c.warn("defaults", "no default route for "+authority+", so calls to numbers on that side are rejected unless their record specifies a route")
 	}
 }
 
@@ -277,16 +277,16 @@ func ParseHop(uri string) (Hop, error) {
 	var h Hop
 	switch h.Secure = strings.EqualFold(scheme, "sips"); {
 	case !ok || !h.Secure && !strings.EqualFold(scheme, "sip"):
-		return h, errors.New("is not a SIP URI; write sip:host:port")
+		return h, errors.New("is not a SIP URI; use the form sip:host:port")
 	case strings.Contains(rest, "@"):
-		return h, errors.New("has a user part; leave it out, the called number goes there")
+		return h, errors.New("has a user part; remove it, because the called number is inserted there")
 	case strings.Contains(rest, "?"):
-		return h, errors.New("carries headers; use egress: { headers_add: ... }")
+		return h, errors.New("contains URI headers; use egress.headers_add instead")
 	}
 	hostport, params, _ := strings.Cut(rest, ";")
 	var err error
 	if h.Host, h.Port, err = splitHostPort(hostport); err != nil {
-		return h, fmt.Errorf("%w; write sip:host:port", err)
+		return h, fmt.Errorf("%w; use the form sip:host:port", err)
 	}
 	h.Host = strings.ToLower(h.Host)
 	for p := range strings.SplitSeq(params, ";") {
@@ -296,14 +296,14 @@ func ParseHop(uri string) (Hop, error) {
 		case "transport":
 			h.Transport = strings.ToLower(value)
 		default:
-			return h, fmt.Errorf("has the parameter %s; only transport is understood here", quote(name))
+			return h, fmt.Errorf("has the unsupported parameter %s; only transport is allowed", quote(name))
 		}
 	}
 	switch {
 	case !slices.Contains([]string{"", "udp", "tcp", "tls"}, h.Transport):
-		return h, errors.New("has a transport this edge does not speak; write transport=udp, tcp or tls")
+		return h, errors.New("has an unsupported transport; use udp, tcp or tls")
 	case h.Secure && (h.Transport == "udp"):
-		return h, errors.New("is sips over udp; write sip: or transport=tls")
+		return h, errors.New("combines sips: with UDP; use sip: or transport=tls")
 	case h.Secure:
 		h.Transport = "tls"
 	}

@@ -13,7 +13,7 @@ import (
 func (c *checker) trunks() {
 	all := c.edge.Trunks
 	if len(all) == 0 {
-		c.mistake("trunks", "no trunk: nobody may send calls", `add one, such as { id: qa, sources: [ "192.0.2.0/24" ] }`)
+		c.mistake("trunks", "at least one trunk is required to receive calls", `add one, such as { id: qa, sources: [ "192.0.2.0/24" ] }`)
 	}
 	ids := map[string]int{}
 	for i := range all {
@@ -28,7 +28,7 @@ func (c *checker) trunks() {
 func (c *checker) unique(path, list, id string, seen map[string]int, i int) {
 	c.id(path, id)
 	if first, twice := seen[id]; twice && id != "" {
-		c.mistake(path, fmt.Sprintf("%s is already the id on line %d", c.show(path, id), c.lineOf(at(list, first))), "give each its own id")
+		c.mistake(path, fmt.Sprintf("%s is already used on line %d", c.show(path, id), c.lineOf(at(list, first))), "use a unique ID")
 		return
 	}
 	seen[id] = i
@@ -42,17 +42,17 @@ func (c *checker) trunk(path string, t *Trunk) {
 	c.sharedSources(under(path, "trust"), t)
 	p, _ := c.edge.Profile(t.Profile)
 	if others := p.missing(t.Sources); others != "" {
-		c.warn(under(path, "sources"), fmt.Sprintf("%s also calls from %s (its list of %s); write provider:%s for all", p.Name, others, p.SourcesAsOf, p.Name))
+		c.warn(under(path, "sources"), fmt.Sprintf("%s also sends calls from %s (as of %s); use provider:%s to allow all of its addresses", p.Name, others, p.SourcesAsOf, p.Name))
 	}
 	c.trunkLimits(under(path, "limits"), t.Limits)
 	c.enum(under(path, "media"), t.Media, "direct", "anchor")
 	if t.NAT && t.Media == "direct" {
-		c.warn(under(path, "nat"), "true: without media: anchor here or on a route, this edge does nothing about addresses in SDP")
+		c.warn(under(path, "nat"), "does not fix addresses in SDP unless media: anchor is set on this trunk or on a route")
 	}
 	c.enum(under(path, "session_timer"), t.SessionTimer, "transparent", "insert")
 	if t.Hide && t.Media == "direct" {
-		c.mistake(under(path, "hide"), "hide: true with media: direct: the media addresses in SDP give the topology away",
-			"write media: anchor or hide: false")
+		c.mistake(under(path, "hide"), "cannot be combined with media: direct, because the addresses in SDP would reveal your topology",
+			"set media: anchor or hide: false")
 	}
 }
 
@@ -60,41 +60,41 @@ func (c *checker) trunk(path string, t *Trunk) {
 func (c *checker) identification(path string, t *Trunk, l *Listener) {
 	sources, subject := under(path, "sources"), under(path, "tls_subject")
 	if len(t.Sources) == 0 && t.Digest != nil && !c.reported(sources) {
-		c.mistake(sources, "a password alone does not admit: whoever may try it must come from somewhere",
-			`add sources; a wide one such as "0.0.0.0/0" is admitted over tcp and tls only`)
+		c.mistake(sources, "is required, even with digest authentication",
+			`add the allowed source addresses (a wide range such as "0.0.0.0/0" works only over TCP and TLS)`)
 	}
 	if len(t.Sources) == 0 && t.TLSSubject == "" && t.Digest == nil {
-		c.mistake(sources, "no sources and no tls_subject: no call could be recognised as this trunk's",
+		c.mistake(sources, "sources or tls_subject is required to identify this trunk's calls",
 			`add sources: [ "192.0.2.0/24" ] or tls_subject: NAME`)
 	}
 	for i, s := range t.Sources {
 		if s.Provider != "" {
-			c.mistake(at(sources, i), fmt.Sprintf("no profile lists the addresses of %.40q", s.Provider), "write them yourself, as the provider's own page has them; known are "+strings.Join(c.edge.listing(), ", "))
+			c.mistake(at(sources, i), fmt.Sprintf("no address list is available for provider %.40q", s.Provider), "enter the addresses from the provider's documentation, or use one of "+strings.Join(c.edge.listing(), ", "))
 		}
 		if t.Digest != nil && s.Prefix.IsValid() && Wide(s.Prefix) {
 			c.wideDigest(at(sources, i), s, t, l)
 		} else if s.Prefix.IsValid() && s.Prefix.Bits() == 0 {
-			c.warn(at(sources, i), s.String()+" lets the whole world send calls on this trunk")
+			c.warn(at(sources, i), s.String()+" allows anyone on the internet to send calls on this trunk")
 		}
 	}
 	if t.Digest != nil && (t.Digest.Username == "" || t.Digest.Password.IsZero()) && !c.reported(under(path, "digest.password")) {
-		c.mistake(under(path, "digest"), "digest needs a username and a password", `write digest: { username: NAME, password: "file:PATH" }`)
+		c.mistake(under(path, "digest"), "requires a username and a password", `set digest: { username: NAME, password: "file:PATH" }`)
 	}
 	c.clientTLS(under(path, "tls"), t.TLS)
 	if t.TLSSubject == "" {
 		return
 	}
 	if strings.ContainsAny(t.TLSSubject, "*@:/") {
-		c.mistake(subject, strconv.Quote(t.TLSSubject)+" is no SIP domain, and only a whole domain is compared (RFC 5922 section 7.2): no wildcard, no scheme, no user",
-			"write the domain that the certificate names, such as sbc.carrier.example")
+		c.mistake(subject, strconv.Quote(t.TLSSubject)+" is not a SIP domain: wildcards, schemes and user parts are not allowed (RFC 5922 section 7.2)",
+			"use the exact domain in the certificate, such as sbc.carrier.example")
 	}
 	switch {
 	case l != nil && l.Transport != "tls":
-		c.mistake(subject, "listener "+l.Name+" is not tls, so no certificate is ever seen", "name a tls listener with a client_ca")
+		c.mistake(subject, "listener "+l.Name+" does not use TLS, so it cannot receive client certificates", "use a TLS listener with client_ca set")
 	case l != nil && l.ClientCA == "":
-		c.mistake(subject, "listener "+l.Name+" has no client_ca, so no client certificate is asked for", "add client_ca to the listener")
+		c.mistake(subject, "listener "+l.Name+" has no client_ca, so it does not request client certificates", "add client_ca to the listener")
 	case l == nil && t.Listener == "" && !slices.ContainsFunc(c.edge.SIP.Listen, func(l Listener) bool { return l.Transport == "tls" && l.ClientCA != "" }):
-		c.mistake(subject, "no tls listener has a client_ca, so no client certificate is ever asked for", "add client_ca to a tls listener")
+		c.mistake(subject, "no TLS listener has client_ca set, so client certificates are never requested", "add client_ca to a TLS listener")
 	}
 }
 
@@ -110,7 +110,7 @@ func (c *checker) sharedSources(path string, t *Trunk) {
 		believed bool
 	}{{"test_override", t.Trust.TestOverride}, {"routing_number", t.Trust.RoutingNumber}} {
 		if claim.believed {
-			c.warn(under(path, claim.leaf), "true: other customers of "+carrier+" call from the same addresses and are believed too; add digest, or write false")
+			c.warn(under(path, claim.leaf), "other customers of "+carrier+" send calls from the same addresses and would be trusted too; add digest, or set this to false")
 		}
 	}
 }
@@ -145,8 +145,8 @@ func Wide(p netip.Prefix) bool {
 func (c *checker) wideDigest(path string, s Source, t *Trunk, l *Listener) {
 	streams := func(l Listener) bool { return l.Transport == "tcp" || l.Transport == "tls" }
 	if l != nil && !streams(*l) || l == nil && t.Listener == "" && !slices.ContainsFunc(c.edge.SIP.Listen, streams) {
-		c.mistake(path, s.String()+" with digest: so wide a source is admitted over tcp and tls only, and this trunk has no such listener",
-			"add or name a tcp or tls listener, or write narrower sources")
+		c.mistake(path, s.String()+" is too wide for digest authentication over UDP, and this trunk has no TCP or TLS listener",
+			"use a TCP or TLS listener, or narrow the range")
 	}
 }
 
@@ -155,7 +155,7 @@ func (c *checker) trunkLimits(path string, l TrunkLimits) {
 	c.between(under(path, "burst"), l.Burst, 0, 1_000_000)
 	c.between(under(path, "concurrent"), l.Concurrent, 0, 10_000_000)
 	if l.Burst > 0 && l.CPS == 0 && !c.reported(under(path, "cps")) {
-		c.mistake(under(path, "burst"), "a burst without cps limits nothing", "add cps or remove burst")
+		c.mistake(under(path, "burst"), "has no effect without cps", "add cps or remove burst")
 	}
 }
 
@@ -184,11 +184,11 @@ func (c *checker) overlaps() {
 func (c *checker) overlap(trunk, source, other int) {
 	path, text := at(at("trunks", trunk)+".sources", source), c.edge.Trunks[trunk].Sources[source].String()
 	if trunk == other {
-		c.mistake(path, text+" is listed twice", "remove one of them")
+		c.mistake(path, text+" is listed twice", "remove the duplicate")
 		return
 	}
 	c.mistake(path, fmt.Sprintf("%s is also a source of trunk %s (line %d) on the same listener", text, c.edge.Trunks[other].ID, c.lineOf(at("trunks", other))),
-		"give it to one of them, or tell them apart by port, listener or tls_subject")
+		"remove it from one trunk, or distinguish the trunks by port, listener or tls_subject")
 }
 
 // meets says that nothing tells the two apart for the same source. A trunk that
@@ -205,6 +205,6 @@ func (c *checker) country(path, code string) {
 		return
 	}
 	if _, ok := e164.PlanFor(code); !ok {
-		c.mistake(path, c.show(path, code)+" is not a country with a numbering plan", "write the two letters of ISO 3166, such as US")
+		c.mistake(path, c.show(path, code)+" is not a supported country", "use a two-letter ISO 3166 code, such as US")
 	}
 }

@@ -51,7 +51,7 @@ func (d *decoder) document(data []byte, into any) bool {
 	}
 	if root == nil {
 		if mistake == nil {
-			d.add(0, "", "the file is empty", "start from configs/edge.example.yaml")
+			d.add(0, "", "the file is empty", "generate a configuration with sipedge init, or see sipedge manual configuration")
 		}
 		return false
 	}
@@ -73,7 +73,7 @@ func (d *decoder) fail(n *yaml.Node, path, problem, remedy string) {
 func (d *decoder) value(n *yaml.Node, path string, v reflect.Value) {
 	if d.nodes++; d.nodes > maxNodes {
 		if d.nodes == maxNodes+1 {
-			d.fail(n, path, fmt.Sprintf("aliases make more than %d values of this file", maxNodes), "write the values out")
+			d.fail(n, path, fmt.Sprintf("YAML aliases expand to more than %d values", maxNodes), "use fewer aliases")
 		}
 		return
 	}
@@ -86,7 +86,7 @@ func (d *decoder) value(n *yaml.Node, path string, v reflect.Value) {
 	null := n.Kind == yaml.ScalarNode && n.ShortTag() == "!!null"
 	if parse, ok := parsers[v.Type()]; ok || isScalar(v.Kind()) {
 		if null {
-			d.fail(n, path, "has no value", "give one or remove the key")
+			d.fail(n, path, "has no value", "set a value or remove the key")
 			return
 		}
 		d.scalar(n, path, v, parse)
@@ -129,7 +129,7 @@ func under(path, key string) string {
 // mapping's own keys first: what it says itself wins over what it merges.
 func (d *decoder) pairs(n *yaml.Node, path string) map[string][2]*yaml.Node {
 	if n.Kind != yaml.MappingNode {
-		d.fail(n, path, "wants keys below it, got "+kindName(n), "indent the keys under it, or write { key: value }")
+		d.fail(n, path, "expected a mapping, got "+kindName(n), "indent the keys below it, or use { key: value }")
 		return nil
 	}
 	found := make(map[string][2]*yaml.Node, len(n.Content)/2)
@@ -139,11 +139,11 @@ func (d *decoder) pairs(n *yaml.Node, path string) map[string][2]*yaml.Node {
 			continue
 		}
 		if key.Kind != yaml.ScalarNode {
-			d.fail(key, path, "a key is not a word", "write key: value")
+			d.fail(key, path, "a key must be a plain string", "use the form key: value")
 			continue
 		}
 		if first, twice := found[key.Value]; twice {
-			d.add(key.Line, under(path, key.Value), "given twice, first on line "+strconv.Itoa(first[0].Line), "keep one of them")
+			d.add(key.Line, under(path, key.Value), "duplicate key, first defined on line "+strconv.Itoa(first[0].Line), "remove one of them")
 			continue
 		}
 		found[key.Value] = [2]*yaml.Node{key, n.Content[i+1]}
@@ -166,7 +166,7 @@ func (d *decoder) merge(n *yaml.Node, path string, found map[string][2]*yaml.Nod
 			s = s.Alias
 		}
 		if s.Kind != yaml.MappingNode {
-			d.fail(s, path, "<< wants an alias of a mapping", "write << : *name")
+			d.fail(s, path, "<< requires an alias of a mapping", "use the form << : *name")
 			continue
 		}
 		// One level is enough for a shared block, and cannot run in circles.
@@ -221,7 +221,7 @@ func (d *decoder) table(n *yaml.Node, path string, v reflect.Value) {
 // list decodes into a slice. A given list replaces a default one.
 func (d *decoder) list(n *yaml.Node, path string, v reflect.Value) {
 	if n.Kind != yaml.SequenceNode {
-		d.fail(n, path, "wants a list, got "+kindName(n), "write [ ... ] or one line beginning with - for each")
+		d.fail(n, path, "expected a list, got "+kindName(n), "use [ ... ], or put each item on its own line starting with -")
 		return
 	}
 	if d.nodes+len(n.Content) > maxNodes {
@@ -268,11 +268,11 @@ func scalarAt(n *yaml.Node, key string) string {
 func kindName(n *yaml.Node) string {
 	switch n.Kind {
 	case yaml.MappingNode:
-		return "keys and values"
+		return "a mapping"
 	case yaml.SequenceNode:
 		return "a list"
 	}
-	return "one value"
+	return "a single value"
 }
 
 var indexed = regexp.MustCompile(`\[\d+\]`)

@@ -109,7 +109,7 @@ func TestAliasBombIsRefused(t *testing.T) {
 	}
 	start := time.Now()
 	_, _, err := newHost(t).parse("x", text)
-	if err == nil || !strings.Contains(err.Error(), "aliases make more than") {
+	if err == nil || !strings.Contains(err.Error(), "aliases expand to more than") {
 		t.Errorf("got %.200v", err)
 	}
 	if d := time.Since(start); d > 20*time.Second {

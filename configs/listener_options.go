@@ -56,7 +56,7 @@ func (c *checker) cipherSuites(path string, names *[]string) {
 		case n < 0:
 			c.mistake(p, c.show(p, name)+" is not the IANA name of a supported TLS 1.2 cipher suite", suggest(name, known))
 		case suites[n].Insecure:
-			c.warn(p, name+" is weak; list it only for a peer that supports nothing better")
+			c.warn(p, name+" is weak; enable it only for a peer that supports nothing stronger")
 		}
 	}
 }
@@ -67,22 +67,22 @@ func (c *checker) listenerOptions(path string, l Listener) {
 	for i, more := range optional(l.Certificates) {
 		p := at(under(path, "certificates"), i)
 		if more.Cert == "" && more.Key.IsZero() {
-			c.mistake(p, "is empty", `write { cert: PATH, key: "file:PATH" }`)
+			c.mistake(p, "is empty", `use the form { cert: PATH, key: "file:PATH" }`)
 		}
 		c.pair(p, more.Cert, more.Key)
 	}
 	from := under(path, "proxy_protocol_from")
 	if l.ProxyProtocolFrom != nil && l.Transport == "udp" {
-		c.mistake(from, "only tcp and tls listeners read the PROXY protocol", "remove it")
+		c.mistake(from, "only TCP and TLS listeners support the PROXY protocol", "remove it")
 	}
 	for i, s := range optional(l.ProxyProtocolFrom) {
 		switch p := at(from, i); {
 		case !s.Prefix.IsValid() || s.Port != 0:
-			c.mistake(p, s.String()+" is not an address or CIDR", "write the load balancer's addresses, without a port")
+			c.mistake(p, s.String()+" is not an IP address or CIDR block", "use the load balancer's addresses, without a port")
 		case s.Prefix.Bits() == 0:
-			c.mistake(p, s.String()+" lets any client claim the address of any trunk", "list only the load balancers")
+			c.mistake(p, s.String()+" lets any client spoof the address of any trunk", "list only the load balancers")
 		case Wide(s.Prefix):
-			c.warn(p, "every host in "+s.String()+" can claim the address of any trunk")
+			c.warn(p, "every host in "+s.String()+" can spoof the address of any trunk")
 		}
 	}
 }

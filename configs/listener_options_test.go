@@ -14,11 +14,11 @@ func TestListenerOptionsAreChecked(t *testing.T) {
 		tls + "cipher_suites: [ TLS_RSA_WITH_RC4_128_SHA ]":     "is not the IANA name",
 		tls + "cipher_suites: [ TLS_RSA_WITH_AES_128_CBC_SHA ]": "warning: sip.listen[0].cipher_suites[0]: TLS_RSA_WITH_AES_128_CBC_SHA is weak",
 		tls + "cipher_suites: []":                               "is empty",
-		tls + "certificates: [ { cert: /good.crt } ]":           "certificates[0].key: is missing",
-		"transport: tcp, certificates: []":                      "only a tls listener uses it",
-		"proxy_protocol_from: [ 10.0.0.1 ]":                     "only tcp and tls listeners",
-		tls + "proxy_protocol_from: [ 0.0.0.0/0 ]":              "lets any client claim",
-		tls + "proxy_protocol_from: [ lb.example.net ]":         "is not an address or CIDR",
+		tls + "certificates: [ { cert: /good.crt } ]":           "certificates[0].key: is required when cert is set",
+		"transport: tcp, certificates: []":                      "applies only to TLS listeners",
+		"proxy_protocol_from: [ 10.0.0.1 ]":                     "only TCP and TLS listeners",
+		tls + "proxy_protocol_from: [ 0.0.0.0/0 ]":              "lets any client spoof",
+		tls + "proxy_protocol_from: [ lb.example.net ]":         "is not an IP address or CIDR block",
 	} {
 		_, warnings, err := newHost(t).parse("edge.yaml", `edge: { id: edge-1 }
 sip: { listen: [ { address: "192.0.2.1:5060", `+options+` } ] }

@@ -80,7 +80,7 @@ func (c *checker) lookups() {
 		}
 		name := cmp.Or(s.Name, s.Type)
 		if c.id(under(path, "name"), name); names[name] {
-			c.mistake(path, "another source is named "+quote(name), "give each source its own name")
+			c.mistake(path, "another source is named "+quote(name), "give each source a unique name")
 		}
 		names[name] = true
 		c.lookupSource(path, s)
@@ -89,18 +89,18 @@ func (c *checker) lookups() {
 	for i, p := range l.Providers {
 		path, name := at("lookups.providers", i), strings.ToLower(p.Name)
 		if name == "" || names[name] || len(p.SPIDs)+len(p.LRNs) == 0 {
-			c.mistake(path, "needs a unique name, and spids or lrns", `write { name: north, spids: [ "1234" ] }, with the name that orders use`)
+			c.mistake(path, "requires a unique name and at least one SPID or LRN", `use the form { name: north, spids: [ "1234" ] }, with the provider name used in orders`)
 		}
 		names[name] = true
 		for j, spid := range p.SPIDs {
 			if key := at(under(path, "spids"), j); !spidForm.MatchString(spid) || spid == "0000" {
-				c.mistake(key, c.show(key, spid)+" is not a SPID", "write four digits or capital letters")
+				c.mistake(key, c.show(key, spid)+" is not a valid SPID", "use four digits or uppercase letters")
 			}
 		}
 		for j, lrn := range p.LRNs {
 			if n, err := e164.Parse(lrn); err != nil || n.CountryCode() != 1 {
 				key := at(under(path, "lrns"), j)
-				c.mistake(key, c.show(key, lrn)+" is not an LRN", `write it as "+12025559000"`)
+				c.mistake(key, c.show(key, lrn)+" is not a valid LRN", `use E.164 format, such as "+12025559000"`)
 			}
 		}
 	}
@@ -108,7 +108,7 @@ func (c *checker) lookups() {
 
 func (c *checker) durationBetween(path string, d, low, high time.Duration) {
 	if d < low || d > high {
-		c.mistake(path, fmt.Sprintf("%s is out of range", d), fmt.Sprintf("write a duration from %s to %s", low, high))
+		c.mistake(path, fmt.Sprintf("%s is out of range", d), fmt.Sprintf("use a duration from %s to %s", low, high))
 	}
 }
 
@@ -119,19 +119,19 @@ func (c *checker) lookupSource(path string, s *LookupSource) {
 		}
 	}
 	if !(s.Rate >= 0.1 && s.Rate <= 1000) {
-		c.mistake(under(path, "rate"), fmt.Sprintf("%g is out of range", s.Rate), "write lookups per second from 0.1 to 1000")
+		c.mistake(under(path, "rate"), fmt.Sprintf("%g is out of range", s.Rate), "use a rate from 0.1 to 1000 lookups per second")
 	}
 	c.between(under(path, "daily_budget"), s.DailyBudget, 1, 10_000_000)
 	c.durationBetween(under(path, "timeout"), s.Timeout, time.Millisecond, 15*time.Second)
 	if (s.Username == "") != s.Password.IsZero() && !c.reported(under(path, "password")) {
-		c.mistake(path, "has only one of username and password", "give both or neither")
+		c.mistake(path, "username and password must be set together", "set both or neither")
 	}
 	switch s.Type {
 	case "sip_redirect":
 		c.redirectServer(path, s)
 	case "telnyx":
 		if s.Token.IsZero() {
-			c.mistake(under(path, "token"), "is missing", `write token: "file:PATH" with the API key`)
+			c.mistake(under(path, "token"), "is missing", `set it to "file:PATH", where the file contains the API key`)
 		}
 		if !s.URL.IsZero() {
 			c.lookupURL(under(path, "url"), s)
@@ -139,7 +139,7 @@ func (c *checker) lookupSource(path string, s *LookupSource) {
 	default:
 		c.lookupURL(under(path, "url"), s)
 		if s.Fields["lrn"] == "" {
-			c.mistake(under(path, "fields.lrn"), "is missing", "write the path of the LRN in the JSON response, such as data.lrn")
+			c.mistake(under(path, "fields.lrn"), "is missing", "set it to the path of the LRN in the JSON response, such as data.lrn")
 		}
 		for _, name := range slices.Sorted(maps.Keys(s.Fields)) {
 			c.enum(under(under(path, "fields"), name), name, lookupFields...)
@@ -152,19 +152,19 @@ func (c *checker) lookupURL(path string, s *LookupSource) {
 	text := s.URL.Reveal()
 	u, err := url.Parse(text)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		c.mistake(path, "is missing or not a URL", "write https://host/path")
+		c.mistake(path, "is missing or not a valid URL", "use the form https://host/path")
 		return
 	}
 	addr, _ := netip.ParseAddr(u.Hostname())
 	switch hasNumber := strings.Contains(text, "{number}") || strings.Contains(text, "{digits}"); {
 	case u.Scheme == "http" && !strings.EqualFold(u.Hostname(), "localhost") && !addr.IsLoopback():
-		c.mistake(path, "is not encrypted", "write https://")
+		c.mistake(path, "is not encrypted", "use an https:// URL")
 	case u.User != nil:
-		c.mistake(path, "contains a username", "use the keys username and password")
+		c.mistake(path, "contains a username", "use the username and password keys instead")
 	case s.Type == "http" && !hasNumber:
 		c.mistake(path, "has no placeholder for the number", "add {number} for +12025550100, or {digits} for 12025550100")
 	case s.Type == "telnyx" && (hasNumber || u.RawQuery != ""):
-		c.mistake(path, "is not the base URL of the API", "write https://host/v2, or remove it")
+		c.mistake(path, "is not the base URL of the API", "use the form https://host/v2, or remove the key")
 	case u.RawQuery == "": // no key to protect
 		c.warnings = slices.DeleteFunc(c.warnings, func(w Warning) bool { return w.Path == c.display(path) })
 	}
@@ -174,14 +174,14 @@ func (c *checker) redirectServer(path string, s *LookupSource) {
 	uri := under(path, "uri")
 	switch hop, err := ParseHop(s.URI); {
 	case s.URI == "":
-		c.mistake(uri, "is missing", `write uri: "sip:lrn.example.net"`)
+		c.mistake(uri, "is missing", `set it to a URI such as "sip:lrn.example.net"`)
 	case err != nil:
 		problem, remedy, _ := strings.Cut(err.Error(), "; ")
 		c.mistake(uri, c.show(uri, s.URI)+" "+problem, remedy)
 	case c.ownListener(hop) != "":
-		c.mistake(uri, "is a listener of this edge, so every lookup would ring the number", "write the address of the redirect server")
+		c.mistake(uri, "points to this edge's own listener, so every lookup would ring the number", "use the address of the redirect server")
 	}
 	if _, err := e164.Parse(s.From); s.From != "" && err != nil {
-		c.mistake(under(path, "from"), c.show(under(path, "from"), s.From)+" is not an E.164 number", `write it as "+12025550199"`)
+		c.mistake(under(path, "from"), c.show(under(path, "from"), s.From)+" is not an E.164 number", `use a number such as "+12025550199"`)
 	}
 }

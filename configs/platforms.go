@@ -87,9 +87,9 @@ func (c *checker) platform(path string, g *Gateway) {
 	}
 	p, ok := platforms()[g.Platform]
 	if key := under(path, "platform"); !ok {
-		c.mistake(key, "there is no platform "+c.show(key, g.Platform), suggest(g.Platform, slices.Sorted(maps.Keys(platforms()))))
+		c.mistake(key, "unknown platform "+c.show(key, g.Platform), suggest(g.Platform, slices.Sorted(maps.Keys(platforms()))))
 	}
 	if user, _ := g.SplitURI(); p.RequiresUser && user == "" && g.URI != "" {
-		c.mistake(under(path, "uri"), "has no user part, which platform "+g.Platform+" requires", "write sip:ID@host")
+		c.mistake(under(path, "uri"), "has no user part, which platform "+g.Platform+" requires", "use the form sip:ID@host")
 	}
 }

@@ -138,7 +138,7 @@ func (e *Edge) CompileProfiles() (map[string]*profile.Profile, error) {
 		}
 		written, ok := e.Profile(t.Profile)
 		if !ok {
-			return nil, fmt.Errorf("configs: trunk %s: there is no profile %q", t.ID, t.Profile)
+			return nil, fmt.Errorf("configs: trunk %s: unknown profile %q", t.ID, t.Profile)
 		}
 		compiled, err := CompileProfile(written)
 		if err != nil {
@@ -158,7 +158,7 @@ func compileProfile(p Profile) (*profile.Profile, []profile.Fault) {
 	}
 	var faults []profile.Fault
 	unknown := func(field, word string, known []string) {
-		faults = append(faults, profile.Fault{Field: field, Problem: quote(word) + " is not known here", Remedy: suggest(word, known)})
+		faults = append(faults, profile.Fault{Field: field, Problem: quote(word) + " is not a valid value", Remedy: suggest(word, known)})
 	}
 	for i, word := range p.Called {
 		pl, ok := profile.ParsePlace(word)
@@ -200,17 +200,17 @@ func (c *checker) profiles() {
 	for i, p := range c.edge.Profiles {
 		path := at("profiles", i)
 		if first, twice := names[p.Name]; twice && p.Name != "" {
-			c.mistake(under(path, "name"), fmt.Sprintf("%s is already the profile on line %d", quote(p.Name), c.lineOf(at("profiles", first))), "give each its own name")
+			c.mistake(under(path, "name"), fmt.Sprintf("%s is already used by the profile on line %d", quote(p.Name), c.lineOf(at("profiles", first))), "give each profile a unique name")
 		}
 		names[p.Name] = i
 		if !c.given(under(path, "name")) {
-			c.mistake(under(path, "name"), "is missing", "name the shipped profile to change, or a new one and its base")
+			c.mistake(under(path, "name"), "is missing", "use the name of a built-in profile to override it, or a new name and a base")
 		} else {
 			c.id(under(path, "name"), p.Name)
 		}
 		if base := c.given(under(path, "base")); base || p.Base != "" {
 			if _, ok := shipped()[p.Base]; !ok {
-				c.mistake(under(path, "base"), c.show(under(path, "base"), p.Base)+" is not a shipped profile", suggest(p.Base, ShippedProfiles()))
+				c.mistake(under(path, "base"), c.show(under(path, "base"), p.Base)+" is not a built-in profile", suggest(p.Base, ShippedProfiles()))
 			}
 		}
 		c.profile(path, p)
@@ -222,7 +222,7 @@ func (c *checker) profile(path string, p Profile) {
 		c.between(at(under(path, "retries_on"), i), code, 300, 699)
 	}
 	if p.MergeKey != "" && !headerForm.MatchString(p.MergeKey) {
-		c.mistake(under(path, "merge_key"), c.show(under(path, "merge_key"), p.MergeKey)+" is not a header name", "write a name such as X-Call-Key")
+		c.mistake(under(path, "merge_key"), c.show(under(path, "merge_key"), p.MergeKey)+" is not a valid header name", "use a name such as X-Call-Key")
 	}
 	if p.ForwardingToken != "" {
 		c.header(under(path, "forwarding_token"), p.ForwardingToken, false)
@@ -241,7 +241,7 @@ func (c *checker) profile(path string, p Profile) {
 	for i, name := range p.Headers.PassByeRefer {
 		path := at(under(path, "headers.pass_bye_refer"), i)
 		if c.header(path, name, true); !strings.HasPrefix(strings.ToUpper(name), "X-") {
-			c.mistake(path, c.show(path, name)+" is not an X- header", "remove other headers from strip_upstream instead")
+			c.mistake(path, c.show(path, name)+" is not an X- header", "to pass other headers, remove them from strip_upstream")
 		}
 	}
 	_, faults := compileProfile(p)
@@ -252,6 +252,6 @@ func (c *checker) profile(path string, p Profile) {
 
 func (c *checker) profileRef(path, name string) {
 	if _, ok := c.edge.Profile(name); !ok {
-		c.mistake(path, "there is no profile "+c.show(path, name), suggest(name, c.edge.profileNames()))
+		c.mistake(path, "unknown profile "+c.show(path, name), suggest(name, c.edge.profileNames()))
 	}
 }

@@ -73,7 +73,7 @@ func TestTwilioKnowsItsMergeKey(t *testing.T) {
 func TestCompileProfilesNamesWhatIsWrong(t *testing.T) {
 	e := Default()
 	e.Trunks = []Trunk{{ID: "a", Profile: "none"}}
-	if _, err := e.CompileProfiles(); err == nil || !strings.Contains(err.Error(), `trunk a: there is no profile "none"`) {
+	if _, err := e.CompileProfiles(); err == nil || !strings.Contains(err.Error(), `trunk a: unknown profile "none"`) {
 		t.Errorf("got %v", err)
 	}
 	e.Profiles = []Profile{{Name: "none"}}

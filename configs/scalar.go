@@ -25,11 +25,11 @@ var parsers = map[reflect.Type]func(string) (any, error){
 
 func parseDuration(s string) (time.Duration, error) {
 	if _, err := strconv.ParseFloat(s, 64); err == nil && s != "0" {
-		return 0, errors.New("has no unit; write " + s + "s for seconds, or ms, m, h")
+		return 0, errors.New("has no unit; use " + s + "s for seconds, or another unit (ms, m or h)")
 	}
 	d, err := time.ParseDuration(s)
 	if err != nil {
-		return 0, errors.New("is not a duration; write 250ms, 30s, 15m or 4h")
+		return 0, errors.New("is not a duration; use a value such as 250ms, 30s, 15m or 4h")
 	}
 	return d, nil
 }
@@ -37,7 +37,7 @@ func parseDuration(s string) (time.Duration, error) {
 func parseAddrPort(s string) (netip.AddrPort, error) {
 	ap, err := netip.ParseAddrPort(s)
 	if err != nil {
-		return ap, errors.New("is not address:port; write 0.0.0.0:5060 or [::]:5060, names are not resolved here")
+		return ap, errors.New("is not an IP address and port; use a value such as 0.0.0.0:5060 or [::]:5060 (host names are not allowed)")
 	}
 	return netip.AddrPortFrom(ap.Addr().Unmap(), ap.Port()), nil
 }
@@ -45,14 +45,14 @@ func parseAddrPort(s string) (netip.AddrPort, error) {
 func parseAddr(s string) (netip.Addr, error) {
 	a, err := netip.ParseAddr(s)
 	if err != nil {
-		return a, errors.New("is not an IP address; write 203.0.113.10 or 2001:db8::10")
+		return a, errors.New("is not an IP address; use a value such as 203.0.113.10 or 2001:db8::10")
 	}
 	return a.Unmap(), nil
 }
 
 func (d *decoder) scalar(n *yaml.Node, path string, v reflect.Value, parse func(string) (any, error)) {
 	if n.Kind != yaml.ScalarNode {
-		d.fail(n, path, "wants one value, got "+kindName(n), "write a single value")
+		d.fail(n, path, "expected a single value, got "+kindName(n), "use one string, number or boolean")
 		return
 	}
 	if v.Type() == reflect.TypeFor[Secret]() {
@@ -87,19 +87,19 @@ func (d *decoder) plain(n *yaml.Node, path string, v reflect.Value, text string)
 		case "false":
 			v.SetBool(false)
 		default:
-			d.fail(n, path, quote(n.Value)+" is neither true nor false", "write true or false")
+			d.fail(n, path, quote(n.Value)+" is not a boolean", "use true or false")
 		}
 	case reflect.Int:
 		i, err := strconv.ParseInt(strings.ReplaceAll(text, "_", ""), 10, 64)
 		if err != nil {
-			d.fail(n, path, quote(n.Value)+" is not a whole number", "write digits only")
+			d.fail(n, path, quote(n.Value)+" is not an integer", "use digits only")
 			return
 		}
 		v.SetInt(i)
 	case reflect.Float64:
 		f, err := strconv.ParseFloat(strings.ReplaceAll(text, "_", ""), 64)
 		if err != nil || f != f || f-f != 0 {
-			d.fail(n, path, quote(n.Value)+" is not a number", "write a number such as 100 or 0.5")
+			d.fail(n, path, quote(n.Value)+" is not a number", "use a value such as 100 or 0.5")
 			return
 		}
 		v.SetFloat(f)
@@ -124,13 +124,13 @@ func (d *decoder) expand(n *yaml.Node, path string) (string, bool) {
 		m := envName.FindStringSubmatch(ref)
 		if m == nil {
 			good = false
-			d.fail(n, path, "a reference is not of the form ${NAME}", "write ${NAME} with letters, digits and _, or $${ for the two characters themselves")
+			d.fail(n, path, "invalid environment variable reference", "use ${NAME} with only letters, digits and underscores, or $${ for a literal ${")
 			return ""
 		}
 		value, set := d.env(m[1])
 		if !set {
 			good = false
-			d.fail(n, path, "the environment variable "+m[1]+" is not set", "set it for this process, or use file:PATH for a secret")
+			d.fail(n, path, "environment variable "+m[1]+" is not set", "set it in the edge's environment, or use file:PATH for a secret")
 		}
 		return value
 	})
@@ -149,16 +149,16 @@ func (d *decoder) secret(n *yaml.Node, path string, v reflect.Value) {
 		name, _ = strings.CutPrefix(text, "file:")
 		data, err := d.readFile(name)
 		if err != nil {
-			d.fail(n, path, "cannot read the secret: "+plainError(err), "make the file readable for the user the edge runs as, or correct the path")
+			d.fail(n, path, "cannot read the secret: "+plainError(err), "check the path and make sure that the edge's user can read the file")
 			return
 		}
 		text = string(data)
 	case text == n.Value && text != "":
-		d.warn(path, "a secret stands in the file itself; write file:PATH or ${NAME} instead")
+		d.warn(path, "the secret is stored in plain text in this file; use file:PATH or ${NAME} instead")
 	}
 	// A raw key may consist of anything, line ends included.
 	if strings.TrimRight(text, "\r\n") == "" && len(text) != keyLen {
-		d.fail(n, path, "the secret is empty", "put a value into it or remove the key")
+		d.fail(n, path, "the secret is empty", "provide a value or remove the key")
 		return
 	}
 	v.Set(reflect.ValueOf(NewSecret(text)))

@@ -72,7 +72,7 @@ func (s Secret) Key() (key [32]byte, err error) {
 		decodes(&text, base64.URLEncoding.DecodeString), decodes(&text, base64.RawURLEncoding.DecodeString):
 	}
 	if len(text) != keyLen {
-		return key, fmt.Errorf("is not a key of 32 bytes (raw, hex or base64), but %d characters long", len(s.raw()))
+		return key, fmt.Errorf("must be a 32-byte key (raw, hex or base64), but is %d characters long", len(s.raw()))
 	}
 	copy(key[:], text)
 	return key, nil

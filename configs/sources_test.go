@@ -23,7 +23,7 @@ defaults: { legacy: r }
 	}{
 		"sources: [ provider:twilio ]":                                {8, ""},
 		`sources: [ provider:twilio, "192.0.2.0/24" ]`:                {9, ""},
-		`sources: [ "54.172.60.0/30", "54.244.51.0/24" ]`:             {2, "edge.yaml:3: warning: trunks[a].sources: twilio also calls from 54.171.127.192/30, "},
+		`sources: [ "54.172.60.0/30", "54.244.51.0/24" ]`:             {2, "edge.yaml:3: warning: trunks[a].sources: twilio also sends calls from 54.171.127.192/30, "},
 		`sources: [ "192.0.2.0/24" ] # a carrier that speaks like it`: {1, ""},
 	} {
 		trunk, _, _ = strings.Cut(trunk, " #")
@@ -35,11 +35,11 @@ defaults: { legacy: r }
 		if n := len(edge.Trunks[0].Sources); n != want.sources {
 			t.Errorf("%s: %d sources, want %d", trunk, n, want.sources)
 		}
-		if text := fmt.Sprint(warnings); strings.Contains(text, "also calls from") != (want.warns != "") || !strings.Contains(text, want.warns) {
+		if text := fmt.Sprint(warnings); strings.Contains(text, "also sends calls from") != (want.warns != "") || !strings.Contains(text, want.warns) {
 			t.Errorf("%s: %s", trunk, text)
 		}
 	}
-	if _, _, err := parse("sources: [ provider:bandwidth ]"); err == nil || !strings.Contains(err.Error(), `no profile lists the addresses of "bandwidth"; write them yourself, as the provider's own page has them; known are provider:plivo, provider:telnyx, provider:twilio, provider:vonage`) {
+	if _, _, err := parse("sources: [ provider:bandwidth ]"); err == nil || !strings.Contains(err.Error(), `no address list is available for provider "bandwidth"; enter the addresses from the provider's documentation, or use one of provider:plivo, provider:telnyx, provider:twilio, provider:vonage`) {
 		t.Errorf("%v", err)
 	}
 }

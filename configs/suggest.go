@@ -45,7 +45,7 @@ func suggestKey(t reflect.Type, key string) string {
 			return "did you mean " + f.Tag.Get("yaml") + ": { " + key + ": ... }?"
 		}
 	}
-	return "known here: " + strings.Join(keysOf(t), ", ")
+	return "valid keys: " + strings.Join(keysOf(t), ", ")
 }
 
 // suggest appends the near miss, if any, to the list of what is known.
@@ -59,11 +59,11 @@ func suggest(word string, known []string) string {
 func oneOf(known []string) string {
 	switch len(known) {
 	case 0:
-		return "none is defined"
+		return "none are defined"
 	case 1:
-		return "write " + known[0]
+		return "use " + known[0]
 	}
-	return "write one of " + strings.Join(known, ", ")
+	return "use one of " + strings.Join(known, ", ")
 }
 
 // nearest is the known word at most a third of its letters away, "" if none is.

@@ -41,33 +41,33 @@ func (c *checker) testCarrier() {
 	uri := under(path, "uri")
 	switch hop, err := ParseHop(t.URI); {
 	case t.URI == "":
-		c.mistake(uri, "is missing", `write uri: "sip:sip.carrier.example", where the carrier takes calls`)
+		c.mistake(uri, "is missing", `set it to the carrier's termination URI, such as "sip:sip.carrier.example"`)
 	case err != nil:
 		problem, remedy, _ := strings.Cut(err.Error(), "; ")
 		c.mistake(uri, c.show(uri, t.URI)+" "+problem, remedy)
 	default:
 		if own := c.ownListener(hop); own != "" {
-			c.mistake(uri, "is this edge's own listener "+own+": no carrier would carry the call", "write the carrier's address")
+			c.mistake(uri, "points to this edge's own listener "+quote(own)+", so test calls would bypass the carrier", "use the carrier's address")
 		}
 		if tls := under(path, "tls"); c.given(tls) {
 			if hop.Transport != "tls" {
-				c.mistake(tls, "the carrier is not reached over TLS", "remove tls or write ;transport=tls in its uri")
+				c.mistake(tls, "applies only to TLS, but the carrier's uri uses another transport", "remove tls or add ;transport=tls to the uri")
 			}
 			c.clientTLS(tls, t.TLS)
 		}
 	}
 	if (t.Username == "") != t.Password.IsZero() && !c.reported(under(path, "password")) {
-		c.mistake(path, "username and password go together", `write username: NAME, password: "file:PATH", or neither`)
+		c.mistake(path, "username and password must be set together", `set both username: NAME and password: "file:PATH", or neither`)
 	}
 	callers := under(path, "callers")
 	if n := len(t.Callers); n == 0 || n > maxTestCallers {
-		c.mistake(callers, fmt.Sprintf("%d numbers to call from", n), fmt.Sprintf("name 1 to %d numbers of the account, by which returning calls are recognised", maxTestCallers))
+		c.mistake(callers, fmt.Sprintf("has %d caller IDs", n), fmt.Sprintf("list 1 to %d numbers owned by the account, which the edge uses to recognize its own test calls", maxTestCallers))
 	}
 	for i, text := range t.Callers {
 		if p := at(callers, i); !strings.HasPrefix(text, "+") {
-			c.mistake(p, c.show(p, text)+" has no country code", "write it as +12025550199")
+			c.mistake(p, c.show(p, text)+" has no country code", "use E.164 format, such as +12025550199")
 		} else if _, err := e164.Parse(text); err != nil {
-			c.mistake(p, c.show(p, text)+" is no public number", "write it as +12025550199")
+			c.mistake(p, c.show(p, text)+" is not a valid phone number", "use E.164 format, such as +12025550199")
 		}
 	}
 }

@@ -75,7 +75,7 @@ func readPair(cert string, key Secret) (tls.Certificate, error) {
 	}
 	pair, err := tls.X509KeyPair(data, []byte(key.Reveal()))
 	if err != nil {
-		return pair, fmt.Errorf("%s does not go with its key: %w", cert, err)
+		return pair, fmt.Errorf("cannot load %s with its key: %w", cert, err)
 	}
 	return pair, nil
 }
@@ -87,7 +87,7 @@ func readPool(file string) (*x509.CertPool, error) {
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(data) {
-		return nil, fmt.Errorf("%s holds no certificate", file)
+		return nil, fmt.Errorf("%s contains no certificates", file)
 	}
 	return pool, nil
 }

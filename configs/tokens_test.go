@@ -10,8 +10,8 @@ func TestEachPersonHasOneNameAndOneToken(t *testing.T) {
 	a, b := strings.Repeat("a", 64), strings.Repeat("b", 64)
 	for _, tc := range []struct{ name, hash, want string }{
 		{"ops-bo", b, ""},
-		{"Ops-Anna", b, "is already the token on line"},
-		{"ops-bo", "sha256:" + strings.ToUpper(a), "is already the hash on line"},
+		{"Ops-Anna", b, "\" is already used by the token on line"},
+		{"ops-bo", "sha256:" + strings.ToUpper(a), "hash: is already used by the token on line"},
 	} {
 		text := fmt.Sprintf("admin:\n  tokens:\n    - { name: ops-anna, role: viewer, hash: %q }\n    - { name: %s, role: approver, hash: %q }\n", a, tc.name, tc.hash)
 		_, _, err := newHost(t).parse("edge.yaml", small(text))

@@ -31,7 +31,7 @@ func ParseByteSize(s string) (ByteSize, error) {
 	}
 	n, err := strconv.ParseFloat(number, 64)
 	if err != nil || n < 0 || math.IsNaN(n) || n*factor >= math.MaxInt64 {
-		return 0, errors.New("is not a size; write 1GiB, 500MB or a number of bytes")
+		return 0, errors.New("is not a size; use a value such as 1GiB or 500MB, or a number of bytes")
 	}
 	return ByteSize(n * factor), nil
 }
@@ -58,7 +58,7 @@ func ParsePortRange(s string) (PortRange, error) {
 	f, err1 := strconv.ParseUint(strings.TrimSpace(first), 10, 16)
 	l, err2 := strconv.ParseUint(strings.TrimSpace(last), 10, 16)
 	if !ok || err1 != nil || err2 != nil || f == 0 || l < f {
-		return PortRange{}, errors.New("is not a range of ports; write first-last, as in 20000-29999")
+		return PortRange{}, errors.New("is not a port range; use the form FIRST-LAST, such as 20000-29999")
 	}
 	return PortRange{uint16(f), uint16(l)}, nil
 }
@@ -86,26 +86,26 @@ func ParseSource(s string) (Source, error) {
 	case strings.HasPrefix(s, "["):
 		inside, rest, ok := strings.Cut(s[1:], "]")
 		if !ok || (rest != "" && rest[0] != ':') {
-			return Source{}, errors.New("has a bracket that is not closed; write [2001:db8::7]:5060")
+			return Source{}, errors.New("is missing a closing bracket; use a value such as [2001:db8::7]:5060")
 		}
 		text = inside
 		if rest != "" {
 			port = rest[1:]
 			if port == "" {
-				return Source{}, errors.New("has a colon and no port; write 192.0.2.7 or 192.0.2.7:5060")
+				return Source{}, errors.New("has no port after the colon; use a value such as 192.0.2.7 or 192.0.2.7:5060")
 			}
 		}
 	case strings.Count(s, ":") == 1:
 		text, port, _ = strings.Cut(s, ":")
 		if port == "" {
-			return Source{}, errors.New("has a colon and no port; write 192.0.2.7 or 192.0.2.7:5060")
+			return Source{}, errors.New("has no port after the colon; use a value such as 192.0.2.7 or 192.0.2.7:5060")
 		}
 	}
 	var src Source
 	if port != "" {
 		n, err := strconv.ParseUint(port, 10, 16)
 		if err != nil || n == 0 {
-			return Source{}, errors.New("has a port that is not a number from 1 to 65535; correct it, or leave it out for any port")
+			return Source{}, errors.New("has an invalid port; use 1 to 65535, or omit the port to allow any")
 		}
 		src.Port = uint16(n)
 	}
@@ -129,19 +129,19 @@ func parsePrefix(text string) (netip.Prefix, error) {
 	if !strings.Contains(text, "/") {
 		addr, err := netip.ParseAddr(text)
 		if err != nil || addr.Zone() != "" {
-			return netip.Prefix{}, errors.New("is not an address, CIDR or DNS name; write 192.0.2.7, 192.0.2.0/24 or sbc.carrier.example")
+			return netip.Prefix{}, errors.New("is not an IP address, CIDR block or DNS name; use a value such as 192.0.2.7, 192.0.2.0/24 or sbc.carrier.example")
 		}
 		addr = addr.Unmap()
 		return netip.PrefixFrom(addr, addr.BitLen()), nil
 	}
 	prefix, err := netip.ParsePrefix(text)
 	if err != nil || prefix.Addr().Is4In6() {
-		return netip.Prefix{}, errors.New("is not an address or CIDR; write 192.0.2.7 or 192.0.2.0/24")
+		return netip.Prefix{}, errors.New("is not an IP address or CIDR block; use a value such as 192.0.2.7 or 192.0.2.0/24")
 	}
 	// A CIDR with host bits is a typing error in one of its two halves, and a
 	// guess about who may send calls is not ours to make.
 	if prefix != prefix.Masked() {
-		return netip.Prefix{}, fmt.Errorf("has bits set behind the prefix; write %s for the network or %s for the one address",
+		return netip.Prefix{}, fmt.Errorf("has host bits set; use %s for the network or %s for the single address",
 			prefix.Masked(), prefix.Addr())
 	}
 	return prefix, nil

@@ -42,7 +42,7 @@ func Read(text []byte, one string) (*yaml.Node, *Mistake) {
 	}
 	switch err := reader.Decode(&second); err {
 	case nil:
-		return first.Content[0], &Mistake{second.Line, "a second document begins", "keep one " + one + " per file and remove the ---"}
+		return first.Content[0], &Mistake{second.Line, "found a second YAML document", "keep one " + one + " per file and remove the --- separator"}
 	case io.EOF:
 		return first.Content[0], nil
 	default:
@@ -63,15 +63,15 @@ func unreadable(err error, text []byte) *Mistake {
 		line, _ = strconv.Atoi(m[1])
 		problem = m[2]
 	}
-	remedy := "look at this line and the ones around it: indentation, quotes, brackets, a blank after each colon"
+	remedy := "check this line and nearby lines for indentation, quotes, brackets and a space after each colon"
 	switch {
 	case ofParser.MatchString(problem):
 		line++ // the parser, unlike the scanner, counts from 0
 	case strings.Contains(problem, "cannot start any token"), strings.Contains(problem, "tab character"):
-		remedy = "indent with blanks, never with tabs, and quote values that begin with a special character"
+		remedy = "indent with spaces instead of tabs, and quote values that start with a special character"
 		line = max(line, tabLine(text))
 	}
-	return &Mistake{line, "not YAML: " + problem, remedy}
+	return &Mistake{line, "invalid YAML: " + problem, remedy}
 }
 
 // tabLine is the first line indented with a tab, 0 when there is none.

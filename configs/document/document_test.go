@@ -15,12 +15,12 @@ func TestWhatIsNotOneDocument(t *testing.T) {
 		"a: 1\n":                  {first: true},
 		"":                        {},
 		"# nothing\n":             {},
-		"a: 1\n---\nb: 2\n":       {2, "a second document begins", "keep one thing per file", true},
-		"a: 1\n---\nb: [\n":       {4, "not YAML: did not find expected node content", "brackets", true},
-		"a:\n\tb: 1\n":            {2, "not YAML: found character that cannot start any token", "never with tabs", false},
-		"a: 1\nb: &\n":            {2, "not YAML: did not find expected alphabetic or numeric character", "quotes", false},
-		"a: [1, 2\nb: 3\n":        {2, "not YAML: did not find expected ',' or ']'", "brackets", false},
-		"a: 1\nb: \"never ends\n": {2, "not YAML: found unexpected end of stream", "quotes", false},
+		"a: 1\n---\nb: 2\n":       {2, "found a second YAML document", "keep one thing per file", true},
+		"a: 1\n---\nb: [\n":       {4, "invalid YAML: did not find expected node content", "brackets", true},
+		"a:\n\tb: 1\n":            {2, "invalid YAML: found character that cannot start any token", "spaces instead of tabs", false},
+		"a: 1\nb: &\n":            {2, "invalid YAML: did not find expected alphabetic or numeric character", "quotes", false},
+		"a: [1, 2\nb: 3\n":        {2, "invalid YAML: did not find expected ',' or ']'", "brackets", false},
+		"a: 1\nb: \"never ends\n": {2, "invalid YAML: found unexpected end of stream", "quotes", false},
 	} {
 		root, got := Read([]byte(text), "thing")
 		if got == nil {
