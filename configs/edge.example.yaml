@@ -1,32 +1,32 @@
-# The configuration of one edge, with every key. Values shown are defaults
-# unless a comment says otherwise; check a file with
+# Reference configuration for one edge, showing every key. Values are the defaults
+# unless a comment states otherwise. To validate a file, run:
 #
 #   sipedge check --config edge.yaml
 #
-# An unknown key is an error. ${NAME} anywhere is an environment variable, and a
-# secret can be file:PATH; a relative PATH starts at this file's folder. Time
-# spans carry a unit: 250ms, 30s, 15m, 4h.
+# Unknown keys are errors. ${NAME} expands to an environment variable in any value.
+# Secrets can also be read from file:PATH, where a relative PATH is resolved from this
+# file's directory. Durations require a unit: 250ms, 30s, 15m, 4h.
 
 edge:
-  id: edge-1                          # yours; unique among the edges on one Redis
+  id: edge-1                          # required; must be unique among the edges that share a Redis
   data_dir: /var/lib/sipedge          # snapshots, journals, decision log, CDRs
-  # 32 bytes (raw, hex or base64), the same on all edges of a site. The first
-  # seals route tokens and all open them, so a new key is added second on every
-  # edge, then moved to the front, and the old one kept for max_call_duration.
-  token_keys: [ "file:/etc/sipedge/token.key" ]   # no default: without one, calls do not survive a restart
-  drain_timeout: 30s                  # how long calls being set up may take to finish on SIGTERM
+  # 32-byte keys (raw, hex or base64), identical on every edge. The first key seals route
+  # tokens, and all keys can open them. To rotate, add the new key second on every edge,
+  # move it to the front, and remove the old key after limits.max_call_duration.
+  token_keys: [ "file:/etc/sipedge/token.key" ]   # no default; without a key, calls do not survive a restart
+  drain_timeout: 30s                  # how long to wait after SIGTERM for calls that are still being set up
 
 sip:
-  listen:                             # no default
-    # name: how trunks and routes refer to it; transport-port when left out.
-    # advertise: host:port by which peers reach it; the address when left out,
-    # needed when that is a wildcard. sockets: UDP sockets sharing the port.
-    # receive_buffer: of each of them; the host's net.core.rmem_max bounds it.
-    # media_address: the local address for RTP of peers on this listener; default: media.address.
+  listen:                             # required
+    # name: the name that trunks and routes refer to. Default: TRANSPORT-PORT.
+    # advertise: the host:port that peers use. Default: address. Required for a wildcard address.
+    # sockets: the number of UDP sockets that share the port.
+    # receive_buffer: the buffer size per socket, capped by the host's net.core.rmem_max.
+    # media_address: the local RTP address for peers on this listener. Default: media.address.
     - { name: outside-udp, transport: udp, address: "203.0.113.10:5060", sockets: 1, receive_buffer: 4MiB }
     - { name: outside-tcp, transport: tcp, address: "0.0.0.0:5060", advertise: "203.0.113.10:5060" }
-    # client_ca asks peers for a certificate; trunks with tls_subject need one that it
-    # vouches for, of any extended key usage. Others may show what they have, or none.
+    # client_ca makes the listener request client certificates. Trunks with tls_subject must present
+    # one issued by this CA, with any extended key usage. For other trunks, a certificate is optional.
     - name: outside-tls
       transport: tls
       address: "0.0.0.0:5061"
@@ -34,244 +34,250 @@ sip:
       cert: /etc/sipedge/tls.crt
       key: "file:/etc/sipedge/tls.key"
       client_ca: /etc/sipedge/trunks-ca.crt
-      # certificates: [ { cert: other.crt, key: "file:other.key" } ]   # further ones, chosen by SNI; cert is the default
-      # cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_RSA_WITH_AES_128_CBC_SHA ]   # of TLS 1.2; replaces Go's defaults
-      # proxy_protocol_from: [ "10.20.0.8/30" ]   # tcp and tls: load balancers that send a PROXY header (version 1 or 2)
+      # certificates: [ { cert: other.crt, key: "file:other.key" } ]   # additional certificates, selected by SNI; cert is the default
+      # cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_RSA_WITH_AES_128_CBC_SHA ]   # for TLS 1.2; replaces Go's defaults
+      # proxy_protocol_from: [ "10.20.0.8/30" ]   # TCP and TLS only: load balancers that send a PROXY header (version 1 or 2)
     - { name: inside-udp, transport: udp, address: "10.20.0.1:5060", media_address: "10.20.0.1" }
-  # Trunks with hide do not see these domains (with their subdomains) and networks in URIs. Private addresses and
-  # names, and those of gateways, are always hidden. Default: none.
+  # Additional domains (including subdomains) and networks to remove from URIs sent to trunks with hide: true.
+  # Private addresses, private names and gateways are always hidden. Default: none.
   inside: [ corp.example, "198.51.100.16/28" ]
 
 redis:
-  mode: standalone                    # standalone, sentinel, cluster; embedded is for sipedge dev
+  mode: standalone                    # standalone, sentinel or cluster; embedded is only for sipedge dev
   addresses: [ "127.0.0.1:6379" ]
   db: 0
-  prefix: speakops                    # of every key
+  prefix: speakops                    # prefix for all Redis keys
   username: sipedge-reader            # default: none
   password: "${REDIS_PASSWORD}"       # default: none
-  # sentinel_master: numbers          # mode: sentinel only, with
-  # sentinel_username, sentinel_password where the Sentinels want them
+  # sentinel_master: numbers          # required in sentinel mode
+  # sentinel_username, sentinel_password: set these if Sentinel requires authentication
   # tls: { ca: ..., cert: ..., key: "file:...", server_name: ... }   # default: plain TCP
-  writer:                             # only on edges from which numbers may be written
+  writer:                             # set only on edges that are allowed to change number records
     username: sipedge-writer
     password: "file:/etc/sipedge/redis-writer.password"
 
-trunks:                               # who may send us calls, and how their provider speaks
+trunks:                               # inbound SIP trunks that are allowed to send calls
   - id: twilio-us
-    # listener: outside-udp           # default: any
-    profile: twilio                   # generic (default), twilio, telnyx, bandwidth, vonage, plivo, or one from profiles:
-    sources: [ "provider:twilio" ]    # all that the profile lists; or addresses, CIDRs and DNS names, each with an optional :port
-    default_country: US               # how national numbers are read; default: international ones only
-    limits: { cps: 100, burst: 200, concurrent: 2000 }   # 0 is no limit and the default; burst: a second's worth
-    media: anchor                     # direct (default), or anchor: RTP runs through this edge; needs media.address
-    nat: false                        # true: reach it where its SIP and RTP come from, whatever Via, Contact and SDP say
+    # listener: outside-udp           # default: any listener
+    profile: twilio                   # generic (default), twilio, telnyx, bandwidth, vonage, plivo, or a name from profiles
+    sources: [ "provider:twilio" ]    # the profile's address list; or IP addresses, CIDR blocks and DNS names, each with an optional :port
+    default_country: US               # the country of national-format numbers; default: accept only international numbers
+    limits: { cps: 100, burst: 200, concurrent: 2000 }   # default: 0 (unlimited); burst defaults to one second of calls
+    media: anchor                     # direct (default), or anchor to relay RTP through this edge (requires media.address)
+    nat: false                        # true: reply to the source of the trunk's SIP and RTP, ignoring Via, Contact and SDP
     asymmetric_rtp: false             # true: send RTP to the address and port in its SDP, not to the source of its RTP
-    hide: true                        # hide what lies behind the edge; needs media: anchor
-    session_timer: transparent        # transparent, insert
-    trust:                            # what of its claims is believed; all false by default
-      identity: true                  # P-Asserted-Identity, Diversion, History-Info; Identity passes regardless
-      routing_number: false           # rn, npdi, cic
+    hide: true                        # topology hiding; requires media: anchor
+    session_timer: transparent        # transparent or insert
+    trust:                            # what to accept from this trunk; all default to false
+      identity: true                  # P-Asserted-Identity, Diversion and History-Info; the Identity header always passes through
+      routing_number: false           # the rn, npdi and cic parameters
       test_override: false            # X-SpeakOps-Route: legacy or speakops
-      psap_callback: true             # emergency call-backs pass limits and blocks
-      diagnostics: false              # told where its calls go and why: Reason, X-SpeakOps-Decision
-      trace: false                    # traceparent of its INVITEs: its traces go on here
+      psap_callback: true             # PSAP callbacks bypass limits and blocks
+      diagnostics: false              # report routing decisions to the trunk in Reason and X-SpeakOps-Decision
+      trace: false                    # continue traces from the traceparent header of its INVITEs
   - id: wholesale
     profile: wholesale-c
     listener: outside-tls
-    tls_subject: sbc.wholesale.example   # the domain its client certificate proves (RFC 5922); no wildcards
-    # Its calls are hung up over the connections it has open. Where there is none, one is opened to it, whose
-    # certificate has this name in it; default: tls_subject, else the address itself.
-    tls: { server_name: sbc.wholesale.example }   # also ca, cert, key and cipher_suites, as for gateways
+    tls_subject: sbc.wholesale.example   # the domain in the trunk's client certificate (RFC 5922); no wildcards
+    # The edge sends in-dialog requests, such as BYE, over the trunk's open connections. If there are none, it opens
+    # one and expects this name in the trunk's certificate. Default: tls_subject, or else the trunk's address.
+    tls: { server_name: sbc.wholesale.example }   # also accepts ca, cert, key and cipher_suites, as for gateways
     default_country: US
     trust: { identity: true, routing_number: true }
-    # digest: { username: acme, password: "file:...", realm: ... }   # a password beside its addresses
+    # digest: { username: acme, password: "file:...", realm: ... }   # require digest authentication in addition to sources
   - id: qa
     sources: [ "127.0.0.0/8", "[2001:db8:0:1::5]:5060" ]
     default_country: US
     trust: { test_override: true, diagnostics: true }
 
-profiles:                             # shipped ones changed field by field, and new ones
+profiles:                             # custom carrier profiles, and field-level overrides of built-in ones
   - name: wholesale-c
-    base: generic                     # default: the shipped one of that name, else generic
-    called: [ to, request_uri ]       # request_uri, to, p_called_party_id, diversion, p_preferred_identity
-    number_format: digits             # digits without plus: any, digits
-    translate: outcomes               # finals of gateways: keep, outcomes
-    retries_on: [ 404, 408, 500, 503 ]   # after these it tries its next route
-    late_2xx: ack_bye                 # a second answer: forward, ack_bye
-    merge_key: X-Wholesale-Call       # equal in two deliveries of one call
-    forwarding_token: X-Wholesale-Token   # passed on when a call is forwarded to a destination number; default: none
-    sources: [ "192.0.2.64/28" ]      # what provider:wholesale-c stands for, and the day on which the carrier's own page
-    sources_as_of: "2026-03-01"       # said so
+    base: generic                     # default: the built-in profile with the same name, or else generic
+    called: [ to, request_uri ]       # where to find the called number: request_uri, to, p_called_party_id, diversion, p_preferred_identity
+    number_format: digits             # how to parse numbers without a plus sign: any, or digits (country code first)
+    translate: outcomes               # gateway failure codes: keep passes them through, outcomes maps them as listed below
+    retries_on: [ 404, 408, 500, 503 ]   # responses that make the carrier try its next route
+    late_2xx: ack_bye                 # how to handle a 2xx from a second gateway: forward or ack_bye
+    merge_key: X-Wholesale-Call       # a header that stays the same when the carrier retries a call
+    forwarding_token: X-Wholesale-Token   # a header to pass on when a call is forwarded to a destination number; default: none
+    sources: [ "192.0.2.64/28" ]      # the addresses that provider:wholesale-c expands to
+    sources_as_of: "2026-03-01"       # when they were last checked against the carrier's documentation
     headers:
-      strip_trusted: [ "X-*" ]        # also strip_untrusted, strip_gateway, strip_upstream
+      strip_trusted: [ "X-*" ]        # also available: strip_untrusted, strip_gateway, strip_upstream
       pass_bye_refer: [ X-Transfer-Context ]   # X- headers that reach the trunk in BYE and REFER despite strip_upstream
     outcomes:
       not_ours: { code: 410, cause: 1 }
       overload: { code: 503, cause: 42, retry_after: 10s }
 
-routes:                               # where an authority's calls go
+routes:                               # where to send calls for each side
   - id: legacy-main
-    authority: legacy                 # legacy, speakops
-    target: direct_sip                # how legacy reaches the old provider: direct_sip, shadow_did, rn_pinned, pstn_same_tn
-    # listener: inside-udp            # default: one of the gateway's transport
-    # media: anchor                   # anchor, direct; default: as the trunk says
-    gateways:                         # lowest priority first, equal ones by weight (both 1 by default)
+    authority: legacy                 # legacy or speakops
+    target: direct_sip                # how to reach the legacy provider: direct_sip, shadow_did, rn_pinned or pstn_same_tn
+    # listener: inside-udp            # default: a listener with the gateway's transport
+    # media: anchor                   # anchor or direct; default: the trunk's setting
+    gateways:                         # lowest priority value first, then load-balanced by weight; both default to 1
       - { id: lg1, uri: "sip:198.51.100.20:5060;transport=udp", priority: 1, weight: 50 }
       - { id: lg2, uri: "sip:198.51.100.21:5060;transport=udp", priority: 1, weight: 50 }
       - id: lg3
         uri: "sip:legacy-b.example.net;transport=tls"
         priority: 2
         egress:
-          number_format: e164         # e164 (with +), digits, national
+          number_format: e164         # e164 (with +), digits or national
           headers_add: { X-Edge: "edge-1" }
           headers_strip: [ P-Charge-Info ]
-          trace: true                 # INVITEs carry a traceparent; default false
-          srtp: passthrough           # passthrough, required, never: whether media to this gateway is encrypted
-          asymmetric_rtp: false       # as for trunks
-          # cert, key: shown when the gateway asks; many want its usage to include client authentication
-          # cipher_suites: as for listeners
+          trace: true                 # add a traceparent header to INVITEs; default: false
+          srtp: passthrough           # media encryption to this gateway: passthrough, required or never
+          asymmetric_rtp: false       # same as for trunks
+          # cert, key: the client certificate; many gateways require the client authentication key usage
+          # cipher_suites: same as for listeners
           tls: { ca: /etc/sipedge/legacy-ca.crt, server_name: legacy-b.example.net }
-    no_answer: 2s                     # an address that does not respond at all: try the next one, if there is one
-    progress: 4s                      # a gateway that says only 100
-    ring_timeout: 90s                 # from the first 18x; then the call ends unanswered
-    failover_budget: 8s               # the last attempt begins before this, and is retried until then (32s at most)
+    no_answer: 2s                     # fail over to the next address, if any, after this long with no response
+    progress: 4s                      # fail over after this long with only 100 Trying
+    ring_timeout: 90s                 # end an unanswered call this long after the first 18x
+    failover_budget: 8s               # no attempt starts after this; the last one is retransmitted until then (32s at most)
     failover_on: [ 408, 500, 502, 503, 504 ]
-    # failover_after_progress: announcement   # default: never after an 18x was relayed
-    # rescue: { cps: 5, burst: 10, on: [ 404, 410, 604 ] }   # default: none. When every gateway answers so while the number is
-                                      # about to be ported (the old provider let go too soon), at most so many calls go to SpeakOps
-    probe: { method: OPTIONS, every: 10s, fall: 3, rise: 2 }   # method: none turns it off; every second around a cutover
+    # failover_after_progress: announcement   # default: never fail over after an 18x has been relayed
+    # rescue handles an early disconnect by the losing provider: if a number is about to port and every
+    # gateway returns one of these codes, calls go to SpeakOps at up to this rate. Default: off.
+    # rescue: { cps: 5, burst: 10, on: [ 404, 410, 604 ] }
+    probe: { method: OPTIONS, every: 10s, fall: 3, rise: 2 }   # runs every second around a cutover; method: none disables it
   - id: legacy-pstn                   # dials each record's legacy_destination through a carrier
     authority: legacy
     target: shadow_did
-    # The networks, domains and number prefixes that records may name as destinations.
+    # The networks, domains and number prefixes that records may use as destinations.
     # Default: no SIP URIs, and only non-premium numbers in the public number's country.
     destinations: { allow: [ "+1202", "+1415", 198.51.100.128/25, pbx.example.com ] }
     gateways:
       - id: carrier
         platform: twilio-termination  # a preset for uri and egress; default: none
-        # The user part is optional. It and headers_add may use {number}, {destination}, {caller} and {customer}.
+        # The user part is optional. Both it and headers_add may use {number}, {destination}, {caller} and {customer}.
         uri: "sip:{destination}@example.pstn.twilio.com;transport=tls;user=phone"
-        auth: { username: edge, password: "file:/etc/sipedge/carrier.password" }   # answers 401 and 407; default: none
+        auth: { username: edge, password: "file:/etc/sipedge/carrier.password" }   # credentials for 401 and 407 challenges; default: none
         egress:
           to_uri: request_uri         # or a URI such as "sip:{number}@example.com"; default: as received
           from_host: edge.example.com # default: as received
-          forwarding_header: diversion   # names the public number on forwarded calls: diversion, history_info, both, none
+          forwarding_header: diversion   # carries the public number on forwarded calls: diversion, history_info, both or none
       - { id: customer-pbx, uri: "{destination}" }   # auth and egress for SIP URI destinations; default: those of the first gateway
   - id: speakops-main
     authority: speakops
-    gateways: [ { id: so1, uri: "sip:10.20.0.5:5060;transport=tcp", egress: { trusted: true } } ]   # hears withheld numbers; default false
-    # rescue: { cps: 5 }              # default: none. When every gateway is silent or says 408 or 5xx, and the old provider may
-                                      # still answer (activating to ported), at most so many calls go back to the legacy route
-  - id: lines                         # test lines: the edge answers itself; media.address is needed
+    # egress.trusted: the gateway receives the caller ID even if the caller requested privacy. Default: false.
+    gateways: [ { id: so1, uri: "sip:10.20.0.5:5060;transport=tcp", egress: { trusted: true } } ]
+    # rescue handles a SpeakOps outage while the losing provider may still answer (activating through ported): if every
+    # gateway times out or returns 408 or 5xx, calls fall back to the legacy route at up to this rate. Default: off.
+    # rescue: { cps: 5 }
+  - id: lines                         # test lines that the edge answers itself; requires media.address
     authority: speakops
-    builtin: testline                 # trunks with trust.test_override also call them by name: sip:echo@..., sip:reject-503@...
-    line: milliwatt                   # for numbers whose record names this route: milliwatt, silence, echo, readback, meter,
-                                      # announce-404, ring, busy, reject-503; .answer-after-5 and .hangup-after-10 behind it
+    builtin: testline                 # trunks with trust.test_override can also dial them by name: sip:echo@..., sip:reject-503@...
+    line: milliwatt                   # the line for numbers on this route: milliwatt, silence, echo, readback, meter, announce-404,
+                                      # ring, busy or reject-503; optional suffixes: .answer-after-5, .hangup-after-10
 
-defaults: { legacy: legacy-main, speakops: speakops-main }   # for numbers that name no route
+defaults: { legacy: legacy-main, speakops: speakops-main }   # for numbers whose record specifies no route
 
 numbers: { snapshot_every: 30s, max_staleness: 15m }
 clock: { max_error: 250ms, sample_every: 1s, max_held: 5000 }
 
 limits:
-  setup_deadline: 180s                # from INVITE to its final answer
+  setup_deadline: 180s                # maximum time from an INVITE to its final response
   max_call_duration: 4h
-  per_number: { cps: 20, concurrent: 200 }       # 0 is no limit
-  per_caller: { cps: 0, concurrent: 0 }          # of one calling number over all trunks; callers without one are not limited
-  blocked_callers: []                 # calling numbers that are refused: [ "+12025550199", "+675*" ], where * stands for all that begin so
-  unknown_source: { cps: 0 }          # answers to strangers; 0 is silence
-  per_source: { cps: 50 }             # answers to one address for broken requests, and for such without the password where anybody may try; then silence
+  per_number: { cps: 20, concurrent: 200 }       # per called number; 0 is unlimited
+  per_caller: { cps: 0, concurrent: 0 }          # per caller ID, across all trunks; calls without a caller ID are exempt
+  blocked_callers: []                 # caller IDs and prefixes to reject, such as [ "+12025550199", "+675*" ]
+  unknown_source: { cps: 0 }          # rate of responses to unknown sources; 0 never responds
+  per_source: { cps: 50 }             # rate of responses to malformed or unauthenticated requests from one address; the rest are dropped
   overload: { max_inflight: 20000, target_queue_delay: 20ms }
-  shared: false                       # true: trunk limits hold over all edges together
-  # TCP and TLS connections that peers open. A trunk may have as many as calls (its limits.concurrent; 4096 without one)
-  # and per_source_conns more. An address that is no trunk's, or from which anybody may try a password, has
-  # per_source_conns, and all such addresses together have conns, half of them before it is known who they are.
+  shared: false                       # true: trunk limits apply across all edges combined
+  # Limits on inbound TCP and TLS connections. A trunk may open limits.concurrent (4096 if unset) plus per_source_conns.
+  # An unknown address, or one in a wide range that relies on digest authentication, may open per_source_conns.
+  # All such addresses combined may open conns, of which half may be unauthenticated.
   per_source_conns: 64
-  conns: 10000                        # changes with a restart
+  conns: 10000                        # changing this requires a restart
 
-media:                                # the relay of anchored calls
-  address: "203.0.113.10"             # written into SDP, where the peers send to
-  # address6: "2001:db8::10"          # the same for peers of IPv6
-  # bind: "10.0.0.5"                  # the address of this host, where the one above is translated to it 1:1
-  ports: 20000-29999                  # two pairs per stream, so 2500 calls
-  inactivity: 60s                     # without a packet where both ends are to send
-  on_inactivity: release              # release the ports (the next re-INVITE brings them back), hangup: BYE to both sides
-  drain_timeout: 4h                   # anchored calls may finish, when the edge is stopped
-  realtime: auto                      # packets go before all other work of this host, where that is allowed (LimitRTPRIO=1 or
-                                      # CAP_SYS_NICE); true: do not start without, false: never
+media:                                # the RTP relay for anchored calls
+  address: "203.0.113.10"             # the address advertised in SDP
+  # address6: "2001:db8::10"          # the address advertised to IPv6 peers
+  # bind: "10.0.0.5"                  # the local address, if this host is behind 1:1 NAT
+  ports: 20000-29999                  # each stream uses two port pairs, so this range supports 2,500 calls
+  inactivity: 60s                     # timeout with no packets on a stream where both ends should be sending
+  on_inactivity: release              # release frees the ports until the next re-INVITE; hangup sends BYE to both sides
+  drain_timeout: 4h                   # how long to wait for anchored calls to end during shutdown
+  realtime: auto                      # relay media at real-time priority if permitted (LimitRTPRIO=1 or CAP_SYS_NICE);
+                                      # true: fail to start if it is not permitted; false: never use it
 
 admin:
   listen: "127.0.0.1:8080"
   # tls: { cert: ..., key: "file:...", client_ca: ... }
-  insecure: false                     # true: other machines may come without tls or without tokens
-  # People log in to the console at /console/ by token, and by this OpenID provider when their line below has the subject (sub)
-  # that they are there, oidc: "..."; its redirect URI is https://HOST:PORT/console/oidc/back.
+  insecure: false                     # true: allow a non-loopback address without TLS or without tokens
+  # Users log in to the console at /console/ with a token or through this OpenID Connect provider. For OIDC, add each user's
+  # subject (sub) to their entry under tokens as oidc: "...". The redirect URI is https://HOST:PORT/console/oidc/back.
   # oidc: { issuer: "https://id.example.com", client_id: sipedge, client_secret: "file:oidc-secret" }
-  tokens:                             # roles: viewer, operator, approver; `sipedge token ops-anna --role operator` prints token and line
+  tokens:                             # roles: viewer, operator, approver; `sipedge token ops-anna --role operator` prints a token and its entry
     - { name: ops-anna, role: operator, hash: "sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08" }
 
 telemetry:
-  log: { level: info, format: json, mask_numbers: true }   # debug, info, warn, error; json, text
-  prometheus: true                    # /metrics on the admin listener
-  ladders: { memory: 32MiB, per_trunk: 100 }   # messages of late, failed, test and each trunk's last calls; memory: 0 keeps none
-  # Spans and metrics; host:4317 speaks gRPC, http://host:4318 HTTP. sample: share of calls with a span; failed ones always have one.
+  log: { level: info, format: json, mask_numbers: true }   # level: debug, info, warn or error; format: json or text
+  prometheus: true                    # serve /metrics on the admin listener
+  # Keeps the SIP messages of failed calls, test calls and each trunk's latest calls in memory; memory: 0 disables this.
+  ladders: { memory: 32MiB, per_trunk: 100 }
+  # OpenTelemetry traces and metrics. Use host:4317 for gRPC or http://host:4318 for HTTP.
+  # sample is the fraction of calls to trace. Failed calls are always traced.
   otlp: { endpoint: "", sample: 0.01 }
-  hep: { address: "", agent: 1 }      # Homer, host:9060 or tcp://host:9060; password: "file:..."
+  hep: { address: "", agent: 1 }      # a Homer server, as host:9060 or tcp://host:9060; also accepts password: "file:..."
 
-records: { decisions: file, cdr: file, max_bytes: 1GiB,   # file, none
-           redis_stream: false }      # also to streams of redis, PREFIX:records:decisions and PREFIX:records:cdr
+records: { decisions: file, cdr: file, max_bytes: 1GiB,   # decisions and cdr: file or none
+           redis_stream: false }      # true: also write to the Redis streams PREFIX:records:decisions and PREFIX:records:cdr
 
 cutover:
-  lead: 3s                            # from an agreement to the first instant that changes. With guard, prepare_timeout and
-  guard: 1s                           # init the first edge begins a chain; later the chain's own values hold
-  prepare_timeout: 5s                 # how long all edges may take to agree
-  init: explicit                      # auto: begin a chain on a Redis that never had one
-  settle_grace: 24h                   # after a port, until number records are read again and the timeline goes
-  # override_max: 24h                 # a longer override needs a second person; default: no limit
-  require_second_person: true         # approvals are somebody else's
-  preflight: page                     # if the new side is down a minute before a flip: page, or hold (which also pages)
+  # lead, guard and prepare_timeout are stored in Redis when it is initialized. After that, the stored values apply.
+  lead: 3s                            # minimum time between proposing a routing change and its taking effect
+  guard: 1s                           # minimum time between the last edge's acknowledgment and the change taking effect
+  prepare_timeout: 5s                 # how long to wait for all edges to acknowledge a change
+  init: explicit                      # explicit requires cutoverctl store init; auto initializes a new Redis automatically
+  settle_grace: 24h                   # how long after a port until routing follows the number records again and the timeline is removed
+  # override_max: 24h                 # a longer override requires a second person's approval; default: no limit
+  require_second_person: true         # the author of a plan cannot approve it
+  preflight: page                     # what to do if the new side is down a minute before a flip: page, or hold (which also pages)
   accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,
                                       # checklist_open, foc_on_weekend, window_long, destination_missing
-  # test_trunk: qa                    # as which a rehearsal places one call to each side; default: it places none
-  # By which a plan's watch.by_carrier has test numbers called from outside. callers are numbers of that account, which it lets
-  # calls show; username and password are left out where the carrier knows this host by its address.
+  # test_trunk: qa                    # the trunk that rehearsals use to call each side; default: no test calls
+  # The carrier that places test calls over the PSTN for plans with watch.by_carrier. callers lists caller IDs that the
+  # account is allowed to use. Omit username and password if the carrier authenticates this host by IP address.
   # test_carrier: { name: acme, uri: "sip:sip.carrier.example;transport=tls", username: acme, password: "file:...", callers: [ "+12025550199" ] }
-  # webhooks: [ { url: "https://...", secret: "file:..." } ]   # told of every entry of the journal
+  # webhooks: [ { url: "https://...", secret: "file:..." } ]   # each receives every journal entry
 
-carriers:                             # port orders that cutoverctl orders import telnyx:ORDER fetches from a carrier's API
-  poll: 5m                            # how often each order is fetched again; every 10 s around its date
-  # listen: "0.0.0.0:8443"            # for webhooks of carriers, at /v1/carriers/NAME/webhook alone; default: none, orders are polled
+carriers:                             # carrier APIs for importing port orders, as in cutoverctl orders import telnyx:ORDER
+  poll: 5m                            # how often to refresh each order; every 10 seconds near its FOC date
+  # listen: "0.0.0.0:8443"            # serves only carrier webhooks, at /v1/carriers/NAME/webhook; default: none (polling only)
   # tls: { cert: ..., key: "file:..." }
-  accounts: []                        # none; or in its place:
+  accounts: []                        # default: none. Example:
   # accounts:
   #   - name: telnyx
-  #     token: "file:telnyx.key"      # or username and password; bandwidth and sinch also need account
-  #     client_id: "..."              # OAuth instead of token or password: required by bandwidth, recommended by sinch
+  #     token: "file:telnyx.key"      # or username and password; bandwidth and sinch also require account
+  #     client_id: "..."              # OAuth instead of a token or password: required by Bandwidth, recommended by Sinch
   #     client_secret: "file:..."
-  #     token_url: "https://..."      # OAuth token endpoint; default: the carrier's own, unless url is set
+  #     token_url: "https://..."      # the OAuth token endpoint; default: the carrier's standard endpoint, unless url is set
   #     auto_import: true             # import new open orders automatically; default: false
   #     connections: [ "1293384261" ] # the carrier's IDs of the SIP connections that lead to the edges; lint warns about others
   #     webhook: { key: "file:telnyx-public.key" }
-  #     type: telnyx                  # which API it speaks: bandwidth, sinch, telnyx, twilio or other (JSON, with path and fields); default: the name
-  #     url: "https://..."            # of the API, such as a sandbox's; default: the carrier's own
-  #     portal: "https://portal.example.net/orders/{id}"   # an order's page there, shown with the order; default: none
-  #     provider: telnyx              # gaining_provider of its orders; default: the name
-  #     zone: America/Chicago         # of its dates; default: that of its port desk
-  #     states: { "on hold": exception }   # what the carrier's own names of order states mean, beside the known ones
+  #     type: telnyx                  # the API: bandwidth, sinch, telnyx, twilio or other (JSON; set path and fields); default: the name
+  #     url: "https://..."            # the API base URL, such as a sandbox; default: the carrier's production API
+  #     portal: "https://portal.example.net/orders/{id}"   # a link to the carrier's portal, shown with each order; default: none
+  #     provider: telnyx              # the gaining_provider of imported orders; default: the name
+  #     zone: America/Chicago         # the time zone of the carrier's dates; default: that of its porting team
+  #     states: { "on hold": exception }   # mappings for order statuses that are not built in
 
-lookups:                              # number portability data: which network serves a number
-  poll: 30s                           # between lookups during the window of an on_evidence cutover
-  recheck: 24h                        # between lookups of each of our numbers, to detect port-outs; 0s turns this off
-  quiet: 30m                          # a busy number without a call for this long is rechecked at once; 0s turns this off
-  per_order: 100                      # how many numbers of an order are looked up before its port; larger orders are sampled
-  providers: []                       # SPIDs and LRNs by the names in orders and records: [ { name: north, spids: [ "1234" ], lrns: [ "+12025559000" ] } ]
-  sources: []                         # none, so nothing is looked up; or, in order of preference:
+lookups:                              # LNP lookups, which show the network that serves a number
+  poll: 30s                           # lookup interval during the window of an on_evidence cutover
+  recheck: 24h                        # how often to look up each of your numbers to detect port-outs; 0s disables this
+  quiet: 30m                          # recheck a normally busy number after this long with no calls; 0s disables this
+  per_order: 100                      # how many numbers in an order to look up before the port; larger orders are sampled
+  providers: []                       # SPIDs and LRNs by provider name: [ { name: north, spids: [ "1234" ], lrns: [ "+12025559000" ] } ]
+  sources: []                         # default: none, which disables lookups. Example, in order of preference:
   # sources:
   #   - type: telnyx                  # or http, sip_redirect
   #     name: telnyx                  # default: the type
   #     token: "file:telnyx.key"      # http and telnyx: a bearer token
-  #     rate: 5                       # lookups per second, for all edges together
-  #     daily_budget: 2000            # lookups per UTC day, for all edges together
+  #     rate: 5                       # lookups per second, across all edges
+  #     daily_budget: 2000            # lookups per UTC day, across all edges
   #     timeout: 5s
   #   - type: http                    # optionally with token, or username and password
   #     url: "https://lrn.example.net/?key=${LRN_KEY}&tn={number}"   # for telnyx: replaces the base URL of the API

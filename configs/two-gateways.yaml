@@ -1,9 +1,9 @@
-# Two gateways on each side, so that one can fail; literal addresses of
-# documentation networks, so that nothing outside a test is ever meant.
+# Two gateways per side, for failover. All addresses are in ranges reserved for
+# documentation, so this file never refers to a real host.
 edge:
   id: edge-1
   data_dir: /tmp/sipedge
-  # A key written into the file is for tests; real ones come from file: or ${ENV}.
+  # Inline keys are for tests only. In production, use file:PATH or ${NAME}.
   token_keys: [ "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f" ]
 
 sip:

@@ -22,55 +22,55 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, instance: e1 }
             exp_annotations:
-              summary: "e1 sent an INVITE to the side that does not hold the number"
-              action: "This cannot be. Take the edge out of service (SIGTERM drains it), keep its records, and run sipedge audit over the records of all edges."
+              summary: "e1 sent an INVITE to the wrong side"
+              action: "This should never happen. Take the edge out of service (SIGTERM drains it), preserve its records, and run sipedge audit on the records from all edges."
       - { eval_time: 2m, alertname: SipedgeEarlyDisconnect, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeEarlyDisconnect
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, result: taken }
             exp_annotations:
-              summary: "e1: the losing carrier refuses calls to a number before its cut (taken)"
-              action: "cutoverctl calls --because rescue_early_disconnect names the numbers. Is their order being worked early? cutoverctl flip brings the cut forward. over_rate: the route's rescue.cps is spent, and callers hear the carrier's refusal."
+              summary: "e1: the losing carrier is rejecting calls to a number before its cutover (taken)"
+              action: "Run cutoverctl calls --because rescue_early_disconnect to find the numbers. If the port is happening early, run cutoverctl flip to cut over now. over_rate means that the route's rescue.cps limit was reached and callers are getting the carrier's rejection."
       - eval_time: 8m
         alertname: SipedgeFallback
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, result: over_rate }
             exp_annotations:
-              summary: "e1: SpeakOps is down, and ported numbers are asked of the losing carrier (over_rate)"
-              action: "cutoverctl gateways says which gateways are dark. over_rate: the route's rescue.cps is spent, and callers are refused."
+              summary: "e1: SpeakOps is down, so calls to ported numbers are falling back to the losing carrier (over_rate)"
+              action: "Run cutoverctl gateways to see which gateways are down. over_rate means that the route's rescue.cps limit was reached and calls are being rejected."
       - { eval_time: 8m, alertname: SipedgeClockError, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeGatewayDark
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, gateway: lg1 }
-            exp_annotations: { summary: "e1: gateway lg1 is dark", action: "cutoverctl gateways says since when and why." }
+            exp_annotations: { summary: "e1: gateway lg1 is down", action: "Run cutoverctl gateways to see when and why it went down." }
       - eval_time: 8m
         alertname: SipedgeNotReady
         exp_alerts:
           - exp_labels: { severity: page, instance: e1 }
-            exp_annotations: { summary: "e1 takes no new calls", action: "cutoverctl status says why." }
+            exp_annotations: { summary: "e1 is not accepting new calls", action: "Run cutoverctl status to see why." }
       - eval_time: 8m
         alertname: SipedgeTableAge
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1 }
             exp_annotations:
-              summary: "e1: Redis has not confirmed the numbers for 1m 40s"
-              action: "Known numbers are served; after numbers.max_staleness unknown ones are sent elsewhere. Look at Redis."
+              summary: "e1 has not synced its numbers with Redis for 1m 40s"
+              action: "Check Redis. Known numbers are still routed. After numbers.max_staleness, calls to unknown numbers are rejected so that the carrier can fail over."
       - eval_time: 8m
         alertname: SipedgeOverload
         exp_alerts:
           - exp_labels: { severity: page, instance: e1 }
             exp_annotations:
               summary: "e1 is overloaded"
-              action: "New calls are refused with 503 so that those in progress go on. More edges, or limits per trunk; cutoverctl trunks says who sends most."
+              action: "New calls are rejected with 503 to protect active calls. Add edges or set trunk limits. Run cutoverctl trunks to find the busiest trunk."
       - eval_time: 8m
         alertname: SipedgeCertificateExpiry
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, listener: tls }
-            exp_annotations: { summary: "e1: the certificate of listener tls ends in 1d 0h 0m 0s", action: "Put a new one in place and send SIGHUP." }
+            exp_annotations: { summary: "e1: the certificate for listener tls expires in 1d 0h 0m 0s", action: "Install a new certificate and send SIGHUP to reload it." }
 
-  # An edge in trouble, and e2 beside it that is well.
+  # e1 is failing in several ways; e2 is healthy.
   - interval: 15s
     input_series:
       - { series: 'sipedge_panics_total{instance="e1",where="shard"}', values: "0x20 1x40" }
@@ -97,90 +97,90 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, where: shard }
             exp_annotations:
-              summary: "e1 caught a panic in shard: a call was lost"
-              action: "The log has the stack; cutoverctl calls --outcome internal_error has the call."
+              summary: "e1 recovered from a panic in shard and dropped a call"
+              action: "Check the log for the stack trace. Run cutoverctl calls --outcome internal_error to find the call."
       - { eval_time: 2m, alertname: SipedgeAway, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeAway
         exp_alerts:
           - exp_labels: { severity: page, job: sipedge, instance: e1 }
             exp_annotations:
-              summary: "e1 does not answer"
-              action: "Is the process up, and does the scraper's token hold?"
+              summary: "e1 is not responding"
+              action: "Check that the process is running and that the Prometheus token is valid."
       - { eval_time: 30s, alertname: SipedgeClockError, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeClockError
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1 }
             exp_annotations:
-              summary: "e1 knows store time only to 500ms"
-              action: "Over clock.max_error an edge is not ready for numbers in a cutover. Look at its way to Redis, and at its clock."
+              summary: "e1: the clock uncertainty relative to Redis is 500ms"
+              action: "Check the edge's clock and its network latency to Redis. Above clock.max_error, the edge is not ready to route numbers that are in a cutover."
       - { eval_time: 2m, alertname: SipedgeCallsHeld, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeCallsHeld
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1 }
             exp_annotations:
-              summary: "e1 holds 200 calls for its clock"
-              action: "Calls wait while it is not certain on which side of a flip they are. cutoverctl status says the clock error."
+              summary: "e1 is holding 200 calls because of clock uncertainty"
+              action: "Calls are held until the edge can determine whether they arrived before or after a flip. Run cutoverctl status to see the clock error."
       - { eval_time: 4m, alertname: SipedgeTrunkLimited, exp_alerts: [] }
       - eval_time: 12m
         alertname: SipedgeTrunkLimited
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, trunk: t }
             exp_annotations:
-              summary: "e1: trunk t sends more than its limits allow"
-              action: "cutoverctl trunks; limits of the trunk."
+              summary: "e1: trunk t is exceeding its limits"
+              action: "Run cutoverctl trunks to see its usage, and raise the trunk's limits if the traffic is legitimate."
       - { eval_time: 4m, alertname: SipedgeGatewaysFailed, exp_alerts: [] }
       - eval_time: 12m
         alertname: SipedgeGatewaysFailed
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, trunk: t }
             exp_annotations:
-              summary: "e1: calls of trunk t found no gateway that took them"
-              action: "cutoverctl calls --outcome gateways_failed says what each gateway said."
+              summary: "e1: calls from trunk t are failing on every gateway"
+              action: "Run cutoverctl calls --outcome gateways_failed to see each gateway's response."
       - eval_time: 8m
         alertname: SipedgePacketsLost
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, reason: kernel }
             exp_annotations:
-              summary: "e1 loses packets before it sees them (kernel)"
-              action: "Their senders repeat them, late. The machine is too small for what comes, or something else uses it."
+              summary: "e1 is dropping packets before processing them (kernel)"
+              action: "Peers must retransmit, which delays calls. Check whether the host is undersized or busy with other processes."
       - { eval_time: 2m, alertname: SipedgeRecordsLost, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeRecordsLost
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, log: cdr }
             exp_annotations:
-              summary: "e1 loses records of cdr: the disk is full or slow"
-              action: "Calls go on; a gap record stands in their place. Make room below data_dir, or lower records.max_bytes."
+              summary: "e1 is dropping cdr records because the disk is full or slow"
+              action: "Calls are not affected, and a gap record marks the loss. Free up space in edge.data_dir, or lower records.max_bytes."
       - { eval_time: 3m, alertname: SipedgeRecordsFailing, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeRecordsFailing
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, log: cdr }
             exp_annotations:
-              summary: "e1 cannot write its cdr: lines wait in memory"
-              action: "cutoverctl status says why. Make room below data_dir before the memory for waiting lines is full."
+              summary: "e1 cannot write cdr records and is buffering them in memory"
+              action: "Run cutoverctl status to see why. Free up space in edge.data_dir before the buffer fills."
       - { eval_time: 2m, alertname: SipedgeOneWayAudio, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeOneWayAudio
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, trunk: t, not_heard: caller }
             exp_annotations:
-              summary: "e1: in calls of trunk t the caller is not heard"
-              action: "The log has each call's id (\"one-way audio\"), cutoverctl ladder its SDP; nat: true if an end is behind one."
+              summary: "e1: calls on trunk t have no audio from the caller"
+              action: "Search the log for one-way audio to find the calls, and run cutoverctl ladder to inspect their SDP. If the trunk is behind NAT, set nat: true."
       - { eval_time: 2m, alertname: SipedgeMediaPorts, exp_alerts: [] }
       - eval_time: 4m
         alertname: SipedgeMediaPorts
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, result: no_ports }
             exp_annotations:
-              summary: "e1 has no media ports left: anchored calls are sent elsewhere"
-              action: "Widen media.ports, or lower limits.concurrent of the anchored trunks; sipedge check compares the two."
+              summary: "e1 is out of media ports and is rejecting anchored calls"
+              action: "Expand media.ports, or lower limits.concurrent on the anchored trunks. Run sipedge check to verify that the range is large enough."
 
-  # A flip lies ahead: e1 is fit for it, e2 is not ready, e3 has prepared a change it
-  # heard no more of and lags behind; e4, which nobody counts on, says nothing of the chain.
+  # A flip is scheduled. e1 is ready, e2 is not ready, and e3 is outdated and has an unresolved
+  # change. e4 is not serving, so its revision is ignored.
   - interval: 15s
     input_series:
       - { series: 'sipedge_cutover_next_seconds{instance="e1"}', values: "7200-15x400" }
@@ -205,27 +205,27 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, instance: e2 }
             exp_annotations:
-              summary: "e2: numbers change hands in 50m 0s, and this edge is not fit for it"
-              action: "cutoverctl edges says what is wrong with it. Mend it, or move or cancel the cutover while there is time."
+              summary: "e2 is not ready for a cutover that flips in 50m 0s"
+              action: "Run cutoverctl edges to see the problem. Fix it, or move or cancel the cutover before the flip."
       - { eval_time: 5m, alertname: SipedgeRevisionUnresolved, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeRevisionUnresolved
         exp_alerts:
           - exp_labels: { severity: page, instance: e3 }
             exp_annotations:
-              summary: "e3 has prepared a change of which it does not know whether it holds"
-              action: "cutoverctl edges names who has not answered; cutoverctl store status says whether Redis must be recovered."
+              summary: "e3 cannot determine whether a pending routing change was committed"
+              action: "Run cutoverctl edges to see which edges have not responded, and cutoverctl store status to see whether Redis needs recovery."
       - { eval_time: 5m, alertname: SipedgeRevisionsDiffer, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeRevisionsDiffer
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: "edges that take calls follow different revisions of the schedule, the highest is 8"
-              action: "cutoverctl edges shows who is behind. It does not hear from Redis, and will not flip with the others what was changed since."
+              summary: "Active edges are using different revisions of the cutover schedule (latest: 8)"
+              action: "Run cutoverctl edges to find the outdated edge, and check its connection to Redis. It will miss any flips that were scheduled or changed since it last synced."
 
-  # A trunk that sent calls yesterday and sends none today, on an edge that was started
-  # anew and has never heard of it; the other trunk is well.
+  # Trunk t had calls yesterday but has none today, and has no series because the edge
+  # restarted. Trunk u is healthy.
   - interval: 1m
     input_series:
       - { series: 'sipedge_calls_total{instance="e1",trunk="t",because="record"}', values: "0+60x120 _x1380" }
@@ -238,5 +238,5 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn, instance: e1, trunk: t }
             exp_annotations:
-              summary: "e1: trunk t sends no calls, and did at this time yesterday"
-              action: "cutoverctl calls --trunk t and cutoverctl limits: does it send and is refused, or come from an address that is no trunk's?"
+              summary: "e1: trunk t has no calls, but had traffic at this time yesterday"
+              action: "Run cutoverctl calls --trunk t to check for rejected calls, and cutoverctl limits to check for traffic from unknown sources."

@@ -1,11 +1,11 @@
-# The edge of this machine. After a change: sipedge check --config /etc/sipedge/edge.yaml, then systemctl reload sipedge.
-# `sipedge manual upgrade` says how to begin; /usr/share/doc/sipedge/edge.example.yaml has every key.
+# Edge configuration. After editing, run sipedge check --config /etc/sipedge/edge.yaml, then systemctl reload sipedge.
+# For setup steps, run `sipedge manual upgrade`. For all keys, see /usr/share/doc/sipedge/edge.example.yaml.
 edge:
-  id: edge-1                          # each edge has a name of its own
+  id: edge-1                          # must be unique for each edge
   data_dir: /var/lib/sipedge
-  token_keys: [ "file:token.key" ]    # made by the installation; copy the first edge's to the others
+  token_keys: [ "file:token.key" ]    # generated at installation; copy the first edge's key to all other edges
 sip:
-  listen: [ { transport: udp, address: "127.0.0.1:5060" } ]    # the address by which carriers reach it
+  listen: [ { transport: udp, address: "127.0.0.1:5060" } ]    # the address that carriers use to reach this edge
 redis: { addresses: [ "127.0.0.1:6379" ] }
 trunks: [ { id: carrier, sources: [ "127.0.0.1" ], default_country: US } ]
 routes:
@@ -14,4 +14,4 @@ routes:
 defaults: { legacy: legacy-main, speakops: speakops-main }
 admin:
   listen: "127.0.0.1:8080"
-  tokens:                             # a line for each person: sipedge token NAME --role operator
+  tokens:                             # one per person: sipedge token NAME --role operator

@@ -1,16 +1,17 @@
-# What ./integration/package puts into deb and rpm. STAGE has the programs.
+# The contents of the deb and rpm packages built by ./integration/package. STAGE is the directory with the binaries.
 name: sipedge
 arch: ${GOARCH}
 version: ${VERSION}
 version_schema: none
 section: net
 priority: optional
-maintainer: the authors of sipedge
+maintainer: The sipedge authors
 homepage: https://github.com/speakops/sipedge
 description: |
-  SIP edge for public numbers that are moving between carriers.
-  It carries each call to the side that holds the number, and moves numbers
-  at one instant on every edge. "sipedge manual" has the manual.
+  SIP edge for number porting.
+  Routes each inbound call to the provider that currently serves the number,
+  and cuts numbers over atomically on every edge. Run "sipedge manual" for
+  documentation.
 
 contents:
   - { src: "${STAGE}/sipedge", dst: /usr/bin/sipedge, expand: true, file_info: { mode: 0755 } }

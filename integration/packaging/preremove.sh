@@ -1,5 +1,5 @@
 #!/bin/sh
-# Before a removal; an upgrade leaves the running edge alone. Configuration and data stay.
+# Stops the service on removal, but not on upgrade. Configuration and data are kept.
 set -e
 [ -z "${DPKG_ROOT:-}" ] || exit 0
 case "${1:-}" in

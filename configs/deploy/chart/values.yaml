@@ -1,10 +1,10 @@
-image: { repository: sipedge, tag: latest, pullPolicy: IfNotPresent }   # ./integration/package builds it
-replicas: 2                       # each wants a node of its own
+image: { repository: sipedge, tag: latest, pullPolicy: IfNotPresent }   # build it with ./integration/package
+replicas: 2                       # each replica requires its own node
 nodeSelector: {}
 tolerations: []
 
-# The configuration of every edge; `sipedge manual edge` says more. Kubernetes sets EDGE_ID, which stays
-# with an edge and its data, and HOST_IP, the address of its node.
+# The configuration for all edges; see `sipedge manual edge`. The chart sets EDGE_ID to the pod name, which is
+# stable across restarts, and HOST_IP to the node's address.
 config: |
   edge: { id: "${EDGE_ID}", data_dir: /var/lib/sipedge, token_keys: [ "file:token.key" ] }
   sip: { listen: [ { transport: udp, address: "${HOST_IP}:5060" }, { transport: tcp, address: "${HOST_IP}:5060" } ] }
@@ -15,18 +15,18 @@ config: |
     - { id: speakops-main, authority: speakops, gateways: [ { id: speakops-a, uri: "sip:203.0.113.30:5060" } ] }
   defaults: { legacy: legacy-main, speakops: speakops-main }
 
-# A Secret whose keys are files beside the configuration. token.key has 32 bytes, the same for all edges:
+# A Secret whose keys are mounted as files next to the configuration. token.key is a 32-byte key shared by all edges:
 #   kubectl create secret generic sipedge --from-literal=token.key=$(openssl rand -hex 32)
 secret: sipedge
-adminPort: 8080                   # that of admin.listen, which stays on 127.0.0.1
+adminPort: 8080                   # must match the port in admin.listen, which stays on 127.0.0.1
 
-# What the end of a pod does to its calls. restart leaves them to its next run, which must be on the same node:
-# its volume holds it there when the storage class is a local one. drain refuses new calls and waits for the
-# end of those that are up; then gracePeriod must be longer than edge.drain_timeout and media.drain_timeout.
+# How to handle active calls when a pod terminates.
+# restart hands them to the replacement pod, which must run on the same node; a local storage class ensures this.
+# drain rejects new calls and waits for active ones; set gracePeriod above edge.drain_timeout and media.drain_timeout.
 onTerm: restart
 gracePeriod: 60                   # seconds
 
-storage: { size: 10Gi, className: "" }   # journals, snapshots and records; an empty name is the cluster's default class
+storage: { size: 10Gi, className: "" }   # for journals, snapshots and records; an empty className uses the cluster's default
 resources:
   requests: { cpu: "1", memory: 1Gi }
   limits: { memory: 2Gi }

@@ -1,5 +1,5 @@
 # export CUTOVERCTL_CONFIG={{.Dir}}/cutoverctl.yaml
-# A cutover needs two people. The second one adds --as approver.
+# A cutover requires two people. The approver runs commands with --as approver.
 edges:
   - { name: local, url: "http://{{.Admin}}" }
 default_profile: operator

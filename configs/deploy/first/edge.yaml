@@ -1,12 +1,12 @@
-# One edge. After a change: sipedge check --config {{.Dir}}/edge.yaml, and SIGHUP.
-# configs/edge.example.yaml in the sources shows every key.
+# Edge configuration. After editing, run sipedge check --config {{.Dir}}/edge.yaml, then send SIGHUP to reload.
+# For a reference of all keys, run: sipedge manual configuration
 edge:
   id: {{.Edge}}
   data_dir: {{.Dir}}/data
-  token_keys: [ "file:token.key" ]      # the same on all edges
+  token_keys: [ "file:token.key" ]      # must be identical on every edge
 
 sip:
-  listen:                               # the address by which carriers and gateways reach this edge
+  listen:                               # the address that carriers and gateways use to reach this edge
     - { name: udp, transport: udp, address: "{{.Listen}}" }
     - { name: tcp, transport: tcp, address: "{{.Listen}}" }
 
@@ -16,27 +16,27 @@ redis:
   password: "file:redis-edge.password"
   writer: { username: sipedge-operator, password: "file:redis-operator.password" }
 
-trunks:                                 # who may send calls
+trunks:                                 # inbound SIP trunks that are allowed to send calls
   - id: carrier
     profile: generic                    # or twilio, telnyx, bandwidth, vonage, plivo
     sources: [ {{.Sources}} ]
     default_country: {{.Country}}
-  # This edge's own test calls. They choose their side, so never add a carrier's address here.
+  # For this edge's own test calls, which can override routing. Never add a carrier's address here.
   - { id: self-test, sources: [ "{{.TestSource}}" ], trust: { test_override: true, diagnostics: true } }
 
-routes:                                 # where each side's calls go
+routes:                                 # where to send calls for each side
   - { id: legacy-main, authority: legacy, gateways: [ { id: legacy-a, uri: "{{.Legacy}}" } ] }
   - { id: speakops-main, authority: speakops, gateways: [ { id: speakops-a, uri: "{{.Speakops}}" } ] }
 defaults: { legacy: legacy-main, speakops: speakops-main }
 
 cutover:
-  override_max: 24h                     # a longer override needs a second person
+  override_max: 24h                     # a longer override requires a second person's approval
   preflight: hold                       # do not flip while the new side is down and the old side works
-  accepted_warnings: [ no_replica ]     # this Redis has no replica; remove this line when you attach one
-  test_trunk: self-test                 # a rehearsal calls its first number on each side, and both must answer
+  accepted_warnings: [ no_replica ]     # this Redis has no replica; remove this line when you add one
+  test_trunk: self-test                 # a rehearsal calls the cutover's first number on each side; both must answer
 
 admin:
   listen: "{{.Admin}}"
-  tokens:                               # one for each person: sipedge token NAME --role ROLE
+  tokens:                               # one per person: sipedge token NAME --role ROLE
     - { name: operator, role: operator, hash: "{{.TokenHash "operator"}}" }
     - { name: approver, role: approver, hash: "{{.TokenHash "approver"}}" }

@@ -1,11 +1,11 @@
-# A port order and its cutover. Fill in, then: cutoverctl plan {{.Dir}}/order.yaml
-zone: UTC                               # of every wall time below
+# A port order and its cutover. Edit the values, then run: cutoverctl plan {{.Dir}}/order.yaml
+zone: UTC                               # the time zone for all local times below
 order:
   id: o-1
   kind: port_in                         # or port_out
   number_type: local                    # local, mobile, toll_free
   numbers: [ "+12025550100 - +12025550101" ]
-  scope: full                           # or partial: then billing_number matters
+  scope: full                           # or partial; also set billing_number (the BTN)
   losing_provider: north
   gaining_provider: speakops
   customer_assignment: cust-1
@@ -16,7 +16,7 @@ order:
 cutover:
   id: c-1
   purpose: port_in                      # or snapback, port_out
-  mode: scheduled                       # or manual: somebody says flip; on_evidence: signals do
+  mode: scheduled                       # or manual (cutoverctl flip), or on_evidence (flips when the port is detected)
   window_open: "{{.At 0}}"
   window_close: "{{.At 24}}"
   at: "{{.At 2}}"

@@ -7,7 +7,7 @@ data:
   edge.yaml: |
     {{- .Values.config | nindent 4 }}
 ---
-# Names the edges; calls do not pass it.
+# Provides DNS names for the edges. Calls do not go through this Service.
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,7 +18,7 @@ spec:
   selector: *labels
   ports: [ { name: sip, port: 5060, protocol: UDP } ]
 ---
-# One edge at a time leaves its node, also when nodes are emptied.
+# Allows only one edge to be evicted at a time, including during node drains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -41,7 +41,7 @@ spec:
   template:
     metadata: { labels: *labels }
     spec:
-      hostNetwork: true                 # SIP and RTP carry addresses, which a translating network would make wrong
+      hostNetwork: true                 # NAT would break the addresses in SIP and SDP
       dnsPolicy: ClusterFirstWithHostNet
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: {{ .Values.gracePeriod }}
@@ -67,7 +67,7 @@ spec:
             - { name: EDGE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: HOST_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
             - { name: GOMEMLIMIT, value: 1GiB }
-          # The kubelet asks from the node, whose network the edge has.
+          # The kubelet can probe 127.0.0.1 because the pod uses the host network.
           readinessProbe: { httpGet: { host: 127.0.0.1, port: {{ .Values.adminPort }}, path: /readyz }, periodSeconds: 2, failureThreshold: 2 }
           livenessProbe: { httpGet: { host: 127.0.0.1, port: {{ .Values.adminPort }}, path: /healthz }, periodSeconds: 10, failureThreshold: 6 }
           startupProbe: { httpGet: { host: 127.0.0.1, port: {{ .Values.adminPort }}, path: /healthz }, periodSeconds: 2, failureThreshold: 60 }
