@@ -43,10 +43,12 @@ type Message struct {
 	Tries   int       `json:"tries,omitempty"`
 	Next    time.Time `json:"next,omitzero"` // try
 	Problem string    `json:"problem,omitempty"`
+	Failed  bool      `json:"failed,omitempty"` // rejected permanently; only emails fail
+	By      string    `json:"by,omitempty"`     // the operator who resent it
 }
 
 // Waits says that a message is still to be sent.
-func (m *Message) Waits() bool { return m.Taken.IsZero() && !m.Dropped }
+func (m *Message) Waits() bool { return m.Taken.IsZero() && !m.Dropped && !m.Failed }
 
 // Messages are what the customer of an order is owed, after those that were made before. The
 // list is a new one when anything has changed; asked again, it stays as it is.
@@ -57,19 +59,40 @@ func (o *Order) Messages(made []Message, now time.Time) []Message {
 		m.Past = m.Past || o.PortingState == routing.Cancelled || o.PortingState == routing.SnappedBack || o.PortingState == routing.ROCReversed
 		m.Dropped = m.Dropped || m.Waits() && (m.Past || !o.stillTrue(m))
 	}
-	next := o.message()
+	next := o.CurrentMessage()
 	if next.Kind != "" && !told(all, &next) {
-		next.Number, next.Made = len(all)+1, now.UTC()
-		if len(all) > 0 {
-			next.Number = all[len(all)-1].Number + 1
-		}
-		all = append(all, next)
+		all = appendMessage(all, next, now)
 	}
+	return all
+}
+
+// Resend is like Messages, but the current message is due immediately even if it was sent before.
+// The order must have a current message.
+func (o *Order) Resend(made []Message, by string, now time.Time) []Message {
+	all, next := o.Messages(made, now), o.CurrentMessage()
+	if last := len(all) - 1; last < 0 || !all[last].Waits() || all[last].Kind != next.Kind {
+		all = appendMessage(all, next, now)
+	}
+	all[len(all)-1].By = by
+	for i := range all { // earlier messages are sent first
+		all[i].Next = time.Time{}
+	}
+	return all
+}
+
+// appendMessage numbers next and appends it, discarding the oldest messages beyond the limit.
+func appendMessage(all []Message, next Message, now time.Time) []Message {
+	next.Number, next.Made = 1, now.UTC()
+	if len(all) > 0 {
+		next.Number = all[len(all)-1].Number + 1
+	}
+	all = append(all, next)
 	return all[max(0, len(all)-keptMessages):]
 }
 
-// message is what there is to say of an order as it stands.
-func (o *Order) message() Message {
+// CurrentMessage returns the message that describes the order's state. Its Kind is empty if there
+// is none.
+func (o *Order) CurrentMessage() Message {
 	i := o.exception(Rejection)
 	switch st := o.PortingState; {
 	case o.Kind != PortIn || o.Cancel != nil:

@@ -183,10 +183,10 @@ func TestLetters(t *testing.T) {
 		}
 	}
 	for until, want := range map[string]string{
-		"":                                    "Tuesday, 3 March 2026, 00:00 (America/Chicago)",
-		"2026-03-03T23:59:59 America/Chicago": "Tuesday, 3 March 2026",
-		"2026-03-03T02:00 America/Chicago":    "Tuesday, 3 March 2026, 00:00 to 02:00 (America/Chicago)",
-		"2026-03-04T02:00 America/Chicago":    "Tuesday, 3 March 2026, 00:00 to Wednesday, 4 March 2026, 02:00 (America/Chicago)",
+		"":                                    "Tuesday, March 3, 2026, 12:00 AM Central Time",
+		"2026-03-03T23:59:59 America/Chicago": "Tuesday, March 3, 2026",
+		"2026-03-03T02:00 America/Chicago":    "Tuesday, March 3, 2026, 12:00 AM to 2:00 AM Central Time",
+		"2026-03-04T02:00 America/Chicago":    "Tuesday, March 3, 2026, 12:00 AM to Wednesday, March 4, 2026, 2:00 AM Central Time",
 	} {
 		m := Message{Kind: DateIs, Due: wall("2026-03-03T00:00 America/Chicago")}
 		if until != "" {
@@ -211,6 +211,51 @@ func TestALetterIsKnownByItsSignature(t *testing.T) {
 		next, _, err := o.Step(LOASigned{LOA{Signed: at(signed)}}, at("2026-03-01T15:00:00Z"))
 		if err != nil || next.LOA.Version != want {
 			t.Errorf("signed %s: %+v %v", signed, next.LOA, err)
+		}
+	}
+}
+
+func TestResend(t *testing.T) {
+	b := newPort(t)
+	b.told(signed)
+	b.told(sent)
+	b.told(wrongPIN)
+	b.away = true
+	b.made = b.o.Resend(b.made, "anna", b.now)
+	b.made[3].Next = b.now.Add(time.Hour)
+	b.made = b.o.Resend(b.made, "bo", b.now) // already queued
+	b.asked()
+	b.has("1 sign, 2 submitted, 3 refused, 4 refused waits")
+	if m := b.made[3]; m.By != "bo" || !m.Next.IsZero() || m.Reason != "correct the PIN" {
+		t.Errorf("resent %+v", m)
+	}
+	b.made[3].Failed = true
+	b.asked() // a failed message is not queued again automatically
+	b.has("1 sign, 2 submitted, 3 refused, 4 refused")
+}
+
+func TestEveryMessageHasTheLinkOnce(t *testing.T) {
+	l, err := NewLetters(map[MessageKind]string{DateIs: "Subject: date\n\n{{.Date}}"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	o, from := goodOrder(), Sender{Company: "Acme Voice", Link: "https://status.example.com/x"}
+	for kind := range usualLetters {
+		_, text, err := l.WriteFrom(from, &Message{Kind: kind, Due: dueWall}, &o, &Details{})
+		if err != nil || strings.Count(text, from.Link) != 1 || kind != DateIs && !(strings.HasPrefix(text, "Hello,\n") && strings.Contains(text, from.Company)) {
+			t.Errorf("%s: %v\n%s", kind, err, text)
+		}
+	}
+}
+
+// Canceling the old account after a partial port would disconnect the numbers that stay.
+func TestOnlyAFullPortInvitesCancellation(t *testing.T) {
+	l, _ := NewLetters(nil)
+	for _, scope := range []Scope{Full, Partial} {
+		o := goodOrder()
+		o.Scope = scope
+		if _, text, err := l.Write(&Message{Kind: PortIsDone}, &o, &Details{}); err != nil || strings.Contains(text, "can now cancel") != (scope == Full) {
+			t.Errorf("%s: %v\n%s", scope, err, text)
 		}
 	}
 }
