@@ -17,18 +17,18 @@ import (
 // devCmd runs an edge with everything it needs, for the first call of a
 // newcomer, or places that call itself.
 type devCmd struct {
-	Listen   netip.AddrPort `default:"127.0.0.1:5060" placeholder:"ADDR:PORT" help:"Where the edge takes calls, UDP and TCP; port 0 finds a free one (${default})."`
-	Admin    netip.AddrPort `placeholder:"ADDR:PORT" help:"Where /readyz and the rest of the admin API are (127.0.0.1:8080 if it is free)."`
-	Data     string         `type:"path" placeholder:"DIR" help:"Keep records and journals here; otherwise they go with the edges."`
-	Call     string         `placeholder:"NUMBER" help:"Place a call to this number, show its messages, and end: exit code 0 when it was answered."`
-	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"The caller of --call (${default})."`
-	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force --call to legacy or speakops, by X-SpeakOps-Route."`
-	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"How long --call lasts once it is answered (${default})."`
-	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place --call through an edge that runs already, such as another sipedge dev."`
-	Edges    int            `default:"3" placeholder:"N" help:"How many edges, 1 to 5; the others listen on the next ports that are free (${default}; --call needs one)."`
-	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Let ten numbers change hands so long after the start, with calls running through it; 0 for no cutover (${default})."`
-	Dark     time.Duration  `placeholder:"TIME" help:"So long after the flip SpeakOps stops answering: practise what to do then."`
-	More     bool           `help:"Before the first call, list every demo number, address, test line and command."`
+	Listen   netip.AddrPort `default:"127.0.0.1:5060" placeholder:"ADDR:PORT" help:"Listen for SIP over UDP and TCP on this address; port 0 picks a free port (default: ${default})."`
+	Admin    netip.AddrPort `placeholder:"ADDR:PORT" help:"Serve the admin API and console on this address (default: 127.0.0.1:8080 if it is free)."`
+	Data     string         `type:"path" placeholder:"DIR" help:"Keep records and journals in this directory instead of deleting them on exit."`
+	Call     string         `placeholder:"NUMBER" help:"Call this number, print the SIP messages and exit. The exit code is 0 if the call was answered."`
+	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"Use this caller ID for --call (default: ${default})."`
+	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force --call to legacy or speakops with the X-SpeakOps-Route header."`
+	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"Hang up --call this long after it is answered (default: ${default})."`
+	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place --call through a running edge, such as another sipedge dev."`
+	Edges    int            `default:"3" placeholder:"N" help:"Run this many edges, 1 to 5, on consecutive ports where possible (default: ${default}, or 1 with --call)."`
+	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Flip ten numbers under live traffic this long after startup; 0 disables the cutover (default: ${default})."`
+	Dark     time.Duration  `placeholder:"TIME" help:"Simulate a SpeakOps outage this long after the flip, to practice a rollback."`
+	More     bool           `help:"List every demo number, address, test line and command at startup."`
 
 	call demo.Call
 }
@@ -38,21 +38,21 @@ const shortest = 5 * time.Second
 
 // Help implements kong's second paragraph.
 func (c *devCmd) Help() string {
-	return `Nothing is needed but this program: edges, an embedded Redis, gateways that answer, numbers to dial and people to plan
-a cutover all run in this one process, on addresses of this machine, and are gone when it ends.
+	return `The demo needs no setup. The edges, an embedded Redis, simulated gateways and sample numbers all run in this process
+and listen only on this host.
 
-Without --call it shows what a fleet is for: three edges take calls, two people take a port order of ten numbers through
-plan, lint, rehearsal, approval and arming, and a minute after the start the numbers go from legacy to SpeakOps at one
-instant on all three, under calls. The lines it prints say who carried which call and why (before_cut, cut); cutoverctl
-shows the same live, and takes it back.
+Without --call, it runs a cutover on three edges. Two operators plan, lint, rehearse, approve and arm a port order of
+ten numbers. One minute after startup, all edges flip the numbers from legacy to SpeakOps at the same instant, under
+live traffic. The output shows where each call was routed and why (before_cut, cut). Use cutoverctl to watch the
+cutover or roll it back. The console also has sample port orders in every stage.
 
-  sipedge dev                              watch a cutover; dial the numbers it names
-  sipedge dev --cutover 15s                the same for the impatient
-  sipedge dev --dark 30s                   half a minute after the flip SpeakOps dies: see it, and roll back
+  sipedge dev                              watch a cutover and dial the listed numbers
+  sipedge dev --cutover 15s                flip after 15 seconds
+  sipedge dev --dark 30s                   simulate a SpeakOps outage 30 seconds after the flip
   sipedge dev --more                       also list every number and address
-  sipedge dev --edges 1 --cutover 0        one edge to dial, nothing else happens
-  sipedge dev --data /tmp/dev              keep what the edges write; then: sipedge audit /tmp/dev
-  sipedge dev --call +12025550100          place one call, show its messages, and end`
+  sipedge dev --edges 1 --cutover 0        run one edge without a cutover
+  sipedge dev --data /tmp/dev              keep the records; check them with: sipedge audit /tmp/dev
+  sipedge dev --call +12025550100          place one call, print its SIP messages and exit`
 }
 
 // Validate implements kong's check of a command line.
@@ -60,33 +60,33 @@ func (c *devCmd) Validate() error {
 	ip := c.Listen.Addr()
 	switch {
 	case ip.IsUnspecified():
-		return fmt.Errorf("--listen: %s is every address and none to answer to; name one, such as 127.0.0.1:%d", ip, c.Listen.Port())
+		return fmt.Errorf("--listen: %s is a wildcard address; use a specific one, such as 127.0.0.1:%d", ip, c.Listen.Port())
 	case c.Via.IsValid() && c.Call == "":
-		return errors.New("--via is for a call; add --call NUMBER")
+		return errors.New("--via requires --call NUMBER")
 	case c.Override != "" && c.Call == "":
-		return errors.New("--override is for a call; add --call NUMBER")
+		return errors.New("--override requires --call NUMBER")
 	case c.Talk < 0 || c.Talk > time.Hour:
-		return fmt.Errorf("--talk: %s is no length for a call; write a time up to 1h, such as 2s", c.Talk)
+		return fmt.Errorf("--talk: %s is out of range; use 0s to 1h, such as 2s", c.Talk)
 	case c.Edges < 1 || c.Edges > maxEdges:
 		return fmt.Errorf("--edges: %d is not between 1 and %d", c.Edges, maxEdges)
 	case c.Cutover != 0 && (c.Cutover < shortest || c.Cutover > time.Hour):
-		return fmt.Errorf("--cutover: %s is too short or too long; write a time from %s to 1h, or 0 for no cutover", c.Cutover, shortest)
+		return fmt.Errorf("--cutover: %s is out of range; use %s to 1h, or 0 for no cutover", c.Cutover, shortest)
 	case c.Dark < 0 || c.Dark > time.Hour:
-		return fmt.Errorf("--dark: %s is no time after the flip; write one up to 1h, such as 30s", c.Dark)
+		return fmt.Errorf("--dark: %s is out of range; use up to 1h, such as 30s", c.Dark)
 	case c.Dark > 0 && (c.Cutover == 0 || c.Call != ""):
-		return errors.New("--dark is about a cutover; leave out --call and --cutover 0")
+		return errors.New("--dark requires a cutover and cannot be used with --call or --cutover 0")
 	case c.More && c.Call != "":
-		return errors.New("--more is about numbers to dial; leave out --call")
+		return errors.New("--more cannot be used with --call")
 	case c.Call == "":
 		return nil
 	}
 	c.Edges, c.Cutover = 1, 0
 	var err error
 	if c.call.To, err = e164.Parse(c.Call); err != nil {
-		return fmt.Errorf("--call: %q is no number in E.164; write a plus and the country code, such as +12025550100", c.Call)
+		return fmt.Errorf("--call: %q is not an E.164 number; start with + and the country code, such as +12025550100", c.Call)
 	}
 	if c.call.From, err = e164.Parse(c.From); err != nil {
-		return fmt.Errorf("--from: %q is no number in E.164; write a plus and the country code, such as +12025550199", c.From)
+		return fmt.Errorf("--from: %q is not an E.164 number; start with + and the country code, such as +12025550199", c.From)
 	}
 	c.call.Override, c.call.Talk, c.call.Via = c.Override, c.Talk, c.Via
 	return nil
@@ -125,7 +125,7 @@ func (v *show) attend(ctx context.Context) (err error) {
 	} else {
 		v.board.Say(v.board.Introduce(v.introduction()))
 		v.runCutover(ctx)
-		v.board.Say("\nending: calls that are up are hung up")
+		v.board.Say("\nStopping: hanging up active calls")
 	}
 	v.house.hangUp()
 	return err
@@ -160,7 +160,7 @@ func (c *devCmd) bound(err error) error {
 	at := bind.Listener.Address
 	hint := netip.AddrPortFrom(at.Addr(), at.Port()+10)
 	if c.Call != "" {
-		return fmt.Errorf("%s (%s) is in use; if a sipedge dev runs there, call through it with --via %s, else listen elsewhere with --listen %s", at, bind.Listener.Proto, at, hint)
+		return fmt.Errorf("%s (%s) is in use; if another sipedge dev is running there, call through it with --via %s; otherwise use --listen %s", at, bind.Listener.Proto, at, hint)
 	}
-	return fmt.Errorf("%s (%s) is in use by another program; stop it, or listen elsewhere with --listen %s", at, bind.Listener.Proto, hint)
+	return fmt.Errorf("%s (%s) is in use by another program; stop that program or use --listen %s", at, bind.Listener.Proto, hint)
 }

@@ -105,7 +105,7 @@ func (c *devCmd) addresses(h *house) (err error) {
 			s.Admin, err = nextFree(before.Admin)
 		}
 		if err != nil {
-			return fmt.Errorf("%s finds no place: %w", s.ID, err)
+			return fmt.Errorf("cannot find a free port for %s: %w", s.ID, err)
 		}
 	}
 	return nil
@@ -138,7 +138,7 @@ func (c *devCmd) adminOf(s *demo.Site) (err error) {
 	l, err := net.Listen("tcp", s.Admin.String())
 	switch {
 	case err != nil && c.Admin.IsValid():
-		return fmt.Errorf("--admin %s cannot be listened on (%w); choose another address", c.Admin, err)
+		return fmt.Errorf("cannot listen on --admin %s (%w); choose another address", c.Admin, err)
 	case err != nil:
 		s.Admin, err = demo.FreePort(preferredAdmin.Addr())
 		return err

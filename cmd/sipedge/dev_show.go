@@ -131,7 +131,7 @@ func (v *show) runCutover(ctx context.Context) {
 	var g errgroup.Group
 	g.Go(func() error { v.traffic.Run(ctx); return nil })
 	if err := v.cutover(ctx); err != nil && ctx.Err() == nil {
-		v.board.Say("the cutover cannot be shown: " + err.Error())
+		v.board.Say("The demo cutover failed: " + err.Error())
 	}
 	<-ctx.Done()
 	_ = g.Wait()
@@ -179,5 +179,5 @@ func (v *show) darken(ctx context.Context, at time.Time) {
 			g.Close()
 		}
 	}
-	v.board.Say(time.Now().Format(time.TimeOnly) + "  SpeakOps does not answer any more")
+	v.board.Say(time.Now().Format(time.TimeOnly) + "  SpeakOps is down (simulated outage)")
 }

@@ -134,7 +134,7 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 			{"+12025550120", "legacy", 200, "legacy-a", `legacy +test_override\n`},
 			{"+12025550121", "", 200, "speakops-a", `speakops +port_active\n`},
 			{"+18005550123", "", 200, "speakops-a", `speakops +record\n`},
-			{"+12025550140", "", 486, "", `legacy +port_pending\n(?s:.*)ended\n +busy, 486 to the caller \(legacy-a said 486\)`},
+			{"+12025550140", "", 486, "", `legacy +port_pending\n(?s:.*)ended\n +busy, 486 to the caller \(legacy-a returned 486\)`},
 			{"+12025550142", "", 200, "legacy-b", `(?s:.*)ended\n +answered by legacy-b after `},
 			{"+12025550150", "", 603, "", `refused +603 +override_block\n`},
 			{"+12025550151", "", 200, "speakops-a", `speakops +override_force_speakops\n`},
@@ -233,12 +233,12 @@ func TestDevShowsACutover(t *testing.T) {
 	if n := strings.Count(intro, "\n") + 2; n > 15 { // with its last line and an empty one
 		t.Errorf("%d lines before the first call:\n%s", n, intro)
 	}
-	for _, step := range []string{"planned    ops-anna: order o-demo moves 10 numbers", "rehearsed  .*: 90 answers, all as planned", "approved   by ops-bo", "armed      each of 3 edges",
-		`dev-\d  \+12025550198 -> \+12025550\d+ +legacy +before_cut\n`, "now        10 numbers belong to speakops",
+	for _, step := range []string{"planned    ops-anna created order o-demo to port 10 numbers", "rehearsed  90 routing checks passed", "approved   by ops-bo", "armed      all 3 edges",
+		`dev-\d  \+12025550198 -> \+12025550\d+ +legacy +before_cut\n`, "now        10 numbers route to speakops",
 		`dev-\d  \+12025550198 -> \+12025550\d+ +speakops +cut\n`, `flipped    last\s+call\s+on\s+legacy\s+\d+\s+ms\s+before\s+\(dev-\d\),\s+first\s+on\s+speakops\s+\d+\s+ms\s+after\s+\(dev-\d\)`} {
 		out.shows(t, step)
 	}
-	of := out.shows(t, `of\s+(\d+)\s+calls\s+(\d+)\s+failed`)
+	of := out.shows(t, `;\s+(\d+)\s+calls,\s+(\d+)\s+failed`)
 	placed, _ := strconv.Atoi(of[1])
 	failed, _ := strconv.Atoi(of[2])
 	if placed < 10 || failed*10 > placed { // a machine that is busy may let one ring too long
@@ -319,10 +319,10 @@ func TestDevPlacesACall(t *testing.T) {
 		err  string
 	}{
 		{[]string{"--call", "+12025550100", "--talk", "200ms"}, exitOK,
-			`(?s)caller -> edge     INVITE \+12025550100\n.*legacy via legacy-a, then legacy-b\n +port_pending: .*180 Ringing\n.*200 OK\n.*ACK\n.*BYE\n.*200 OK \(BYE\)\n.*answered by legacy-a; \d+ packets`, ""},
+			`(?s)caller -> edge     INVITE \+12025550100\n.*legacy via legacy-a, then legacy-b\n +port_pending: .*180 Ringing\n.*200 OK\n.*ACK\n.*BYE\n.*200 OK \(BYE\)\n.*answered by legacy-a; \d+ audio packets`, ""},
 		{[]string{"--call", "+12025550100", "--talk", "0s", "--override", "speakops"}, exitOK, `(?s)speakops via speakops-a\n +test_override: .*answered by speakops-a`, ""},
 		{[]string{"--call", "+12025550140"}, exitFailed, `486 Busy Here`, "sipedge: +12025550140 was not answered: 486 Busy Here\n"},
-		{[]string{"--call", "+12025559999", "--from", "+442079460100"}, exitFailed, `(?s)\+442079460100 calls .*does not know this number.*404 Not Found   Q\.850;cause=1;text="number_unknown"`,
+		{[]string{"--call", "+12025559999", "--from", "+442079460100"}, exitFailed, `(?s)\+442079460100 calls .*this number has no record.*404 Not Found   Q\.850;cause=1;text="number_unknown"`,
 			`404 Not Found; Reason: Q.850;cause=1;text="number_unknown"`},
 	} {
 		code, out, err := call(t, append([]string{"dev", "--listen", "127.0.0.1:0", "--admin", "127.0.0.1:0"}, c.args...)...)
@@ -372,20 +372,20 @@ func TestDevSaysWhatIsWrong(t *testing.T) {
 		code int
 		err  string
 	}{
-		{[]string{"--listen", busy, "--admin", "127.0.0.1:0"}, exitFailed, busy + " (udp) is in use by another program; stop it, or listen elsewhere with --listen 127.0.0.1:"},
-		{[]string{"--listen", busy, "--admin", "127.0.0.1:0", "--call", "+12025550100"}, exitFailed, busy + " (udp) is in use; if a sipedge dev runs there, call through it with --via " + busy},
-		{[]string{"--listen", "127.0.0.1:0", "--admin", web.Addr().String()}, exitFailed, "--admin " + web.Addr().String() + " cannot be listened on"},
-		{[]string{"--listen", "0.0.0.0:5060"}, exitUsage, "--listen: 0.0.0.0 is every address and none to answer to; name one, such as 127.0.0.1:5060"},
+		{[]string{"--listen", busy, "--admin", "127.0.0.1:0"}, exitFailed, busy + " (udp) is in use by another program; stop that program or use --listen 127.0.0.1:"},
+		{[]string{"--listen", busy, "--admin", "127.0.0.1:0", "--call", "+12025550100"}, exitFailed, busy + " (udp) is in use; if another sipedge dev is running there, call through it with --via " + busy},
+		{[]string{"--listen", "127.0.0.1:0", "--admin", web.Addr().String()}, exitFailed, "cannot listen on --admin " + web.Addr().String()},
+		{[]string{"--listen", "0.0.0.0:5060"}, exitUsage, "--listen: 0.0.0.0 is a wildcard address; use a specific one, such as 127.0.0.1:5060"},
 		{[]string{"--listen", "5060"}, exitUsage, "--listen"},
-		{[]string{"--call", "0123"}, exitUsage, `--call: "0123" is no number in E.164; write a plus and the country code`},
-		{[]string{"--call", "+12025550100", "--from", "me"}, exitUsage, `--from: "me" is no number in E.164`},
+		{[]string{"--call", "0123"}, exitUsage, `--call: "0123" is not an E.164 number; start with + and the country code`},
+		{[]string{"--call", "+12025550100", "--from", "me"}, exitUsage, `--from: "me" is not an E.164 number`},
 		{[]string{"--call", "+12025550100", "--override", "none"}, exitUsage, "--override"},
-		{[]string{"--call", "+12025550100", "--talk=-1s"}, exitUsage, "--talk: -1s is no length for a call"},
-		{[]string{"--more", "--call", "+12025550100"}, exitUsage, "--more is about numbers to dial; leave out --call"},
-		{[]string{"--override", "legacy"}, exitUsage, "--override is for a call; add --call NUMBER"},
+		{[]string{"--call", "+12025550100", "--talk=-1s"}, exitUsage, "--talk: -1s is out of range"},
+		{[]string{"--more", "--call", "+12025550100"}, exitUsage, "--more cannot be used with --call"},
+		{[]string{"--override", "legacy"}, exitUsage, "--override requires --call NUMBER"},
 		{[]string{"--edges", "9"}, exitUsage, "--edges: 9 is not between 1 and 5"},
-		{[]string{"--cutover", "1s"}, exitUsage, "--cutover: 1s is too short or too long; write a time from 5s to 1h, or 0 for no cutover"},
-		{[]string{"--via", "127.0.0.1:5060"}, exitUsage, "--via is for a call; add --call NUMBER"},
+		{[]string{"--cutover", "1s"}, exitUsage, "--cutover: 1s is out of range; use 5s to 1h, or 0 for no cutover"},
+		{[]string{"--via", "127.0.0.1:5060"}, exitUsage, "--via requires --call NUMBER"},
 	} {
 		code, out, errs := call(t, append([]string{"dev"}, c.args...)...)
 		if code != c.code || out != "" || !strings.Contains(errs, c.err) || strings.Count(errs, "\n") != 1 {

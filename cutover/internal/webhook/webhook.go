@@ -56,7 +56,7 @@ func (r *Receiver) Post(ctx context.Context, id string, body []byte) error {
 	defer func() { _ = resp.Body.Close() }()
 	_, _ = io.Copy(io.Discard, io.LimitReader(resp.Body, 64<<10))
 	if resp.StatusCode/100 != 2 {
-		return errors.New("answered " + resp.Status)
+		return errors.New("the receiver returned " + resp.Status)
 	}
 	return nil
 }

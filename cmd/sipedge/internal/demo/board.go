@@ -53,7 +53,7 @@ func (b *Board) print() {
 	for line := range b.lines {
 		fmt.Fprintln(b.out, line)
 		if n := b.lost.Swap(0); n > 0 {
-			fmt.Fprintf(b.out, "(%d lines were not printed: the terminal is too slow)\n", n)
+			fmt.Fprintf(b.out, "(%d lines skipped: the terminal is too slow)\n", n)
 		}
 	}
 }
@@ -104,7 +104,7 @@ func (b *Board) Decided(edge string, c sipedge.CallLine) {
 	who, way, meaning := Verdict(c)
 	how := map[string]string{"legacy": yellow, "speakops": cyan, "refused": red}[who]
 	if b.ladder.Load() != 0 {
-		b.rung(time.Now(), "the edge decides", who+" "+way+"\n"+indent(string(c.Because)+": "+meaning, rungMargin), how)
+		b.rung(time.Now(), "routing decision", who+" "+way+"\n"+indent(string(c.Because)+": "+meaning, rungMargin), how)
 		return
 	}
 	because, detail := string(c.Because), meaning+"; "+way

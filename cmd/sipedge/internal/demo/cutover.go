@@ -61,7 +61,7 @@ func (c *Cutover) Arm(ctx context.Context) (at time.Time, err error) {
 		if err == nil || try == tries || ctx.Err() != nil {
 			return at, err
 		}
-		c.tell("again", "it took too long (%s)", err)
+		c.tell("retrying", "could not arm in time: %s", err)
 	}
 }
 
@@ -87,18 +87,18 @@ func (c *Cutover) arm(ctx context.Context, due, at time.Time) error {
 	if len(p.Hinders) > 0 {
 		return errors.New(p.Hinders[0])
 	}
-	x, err := c.Anna.Act(ctx, CutoverID, "arm", admin.Acting{Digest: p.Digest, Reason: "the demo"})
+	x, err := c.Anna.Act(ctx, CutoverID, "arm", admin.Acting{Digest: p.Digest, Reason: "demo"})
 	switch {
 	case err != nil:
 		return err
 	case x.State != "committed":
-		return fmt.Errorf("arming is %s: %s", x.State, x.Says)
+		return fmt.Errorf("the arm request is %s: %s", x.State, x.Says)
 	}
-	who := fmt.Sprintf("each of %d edges", c.Edges)
+	who := fmt.Sprintf("all %d edges", c.Edges)
 	if c.Edges == 1 {
 		who = "the edge"
 	}
-	c.tell("armed", "%s has it in its journal, and moves the numbers at %s by its own clock, even without Redis", who, at.Local().Format(time.TimeOnly))
+	c.tell("armed", "%s will flip the numbers at %s, even if Redis is down", who, at.Local().Format(time.TimeOnly))
 	return nil
 }
 
@@ -117,7 +117,7 @@ func (c *Cutover) plan(ctx context.Context, due, at time.Time) (admin.Lint, erro
 	if err != nil {
 		return admin.Lint{}, err
 	}
-	c.tell("planned", "%s: order %s moves %d numbers, %s to %s, from legacy to speakops", Anna, OrderID, len(c.Numbers), first, last)
+	c.tell("planned", "%s created order %s to port %d numbers (%s to %s) from legacy to speakops", Anna, OrderID, len(c.Numbers), first, last)
 	lint := p.Lint
 	for end := time.Now().Add(patience); ; {
 		wrong := ""
@@ -130,7 +130,7 @@ func (c *Cutover) plan(ctx context.Context, due, at time.Time) (admin.Lint, erro
 			return lint, nil
 		}
 		if time.Now().After(end) {
-			return lint, errors.New("lint: " + wrong)
+			return lint, errors.New("lint failed: " + wrong)
 		}
 		if !pause(ctx, 200*time.Millisecond) {
 			return lint, ctx.Err()
@@ -150,13 +150,13 @@ func (c *Cutover) acknowledge(ctx context.Context, lint admin.Lint) error {
 		}
 	}
 	if len(names) == 0 {
-		c.tell("lint", "nothing to put right")
+		c.tell("lint", "no errors or warnings")
 		return nil
 	}
-	if _, err := c.Anna.Acknowledge(ctx, CutoverID, admin.Acknowledgement{Warnings: names, Because: "a demo"}); err != nil {
+	if _, err := c.Anna.Acknowledge(ctx, CutoverID, admin.Acknowledgement{Warnings: names, Because: "demo"}); err != nil {
 		return err
 	}
-	c.tell("lint", "no error; %s acknowledges %s", Anna, strings.Join(names, ", "))
+	c.tell("lint", "no errors; %s accepted the warnings %s", Anna, strings.Join(names, ", "))
 	return nil
 }
 
@@ -166,13 +166,13 @@ func (c *Cutover) rehearse(ctx context.Context) error {
 		return err
 	}
 	if !r.Passed {
-		return errors.New("rehearsal: " + strings.Join(r.Failures, "; "))
+		return errors.New("rehearsal failed: " + strings.Join(r.Failures, "; "))
 	}
 	right := 0
 	for _, e := range r.Edges {
 		right += e.Right
 	}
-	c.tell("rehearsed", "every edge, around the flip: %d answers, all as planned", right)
+	c.tell("rehearsed", "%d routing checks passed, before and after the flip", right)
 	return nil
 }
 
@@ -184,7 +184,7 @@ func (c *Cutover) approve(ctx context.Context) error {
 	if _, err := c.Bo.Approve(ctx, CutoverID, admin.Approving{Action: "arm", Digest: p.Digest}); err != nil {
 		return err
 	}
-	c.tell("approved", "by %s at another edge: the plan of digest %.12s", Bo, p.Digest)
+	c.tell("approved", "by %s (plan digest %.12s)", Bo, p.Digest)
 	return nil
 }
 
@@ -205,12 +205,12 @@ func (c *Cutover) Watch(ctx context.Context, at time.Time, t *Traffic) {
 	if !pause(ctx, time.Until(at)) {
 		return
 	}
-	c.tell("now", "%d numbers belong to speakops", len(c.Numbers))
+	c.tell("now", "%d numbers route to speakops", len(c.Numbers))
 	if !pause(ctx, settles) {
 		return
 	}
 	c.tell("flipped", "%s", t.Verdict())
-	c.Board.Say("\nCalls go on. To give the numbers back to legacy, in another terminal:")
+	c.Board.Say("\nCalls continue. To roll back to legacy, run in another terminal:")
 	for _, command := range append(c.Commands.letIn(), c.Commands.rollBack()...) {
 		c.Board.Say("  " + command)
 	}

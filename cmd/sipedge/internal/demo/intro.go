@@ -64,23 +64,23 @@ func (b *Board) Introduce(i Introduction) string {
 	line("%s", b.Bold("Or call without a phone, in another terminal:"))
 	line("  %s dev --via %s --call %s", i.Commands.Sipedge, at, dial)
 	if i.Cutting != nil {
-		line("%s", b.Bold("Watch the cutover in a browser (the link works once), or in a terminal:"))
+		line("%s", b.Bold("Watch the cutover in a browser (single-use link) or in a terminal:"))
 		line("  %s", i.Console)
 		for _, command := range append(i.Commands.letIn(), i.Commands.Cutoverctl+" status "+CutoverID+" --watch") {
 			line("  %s", command)
 		}
 	} else {
-		line("%s", b.Bold("Look around in a browser:"))
+		line("%s", b.Bold("Open the console in a browser:"))
 		line("  %s", i.Console)
 	}
 	if i.More {
 		t.WriteString("\n" + b.more(i))
 	}
-	hint := " All numbers, addresses and commands: --more"
+	hint := " Use --more to list all numbers."
 	if i.More {
 		hint = ""
 	}
-	line("\nCalls are shown below. Ctrl-C ends.%s", hint)
+	line("\nCalls are shown below. Press Ctrl-C to stop.%s", hint)
 	return t.String()
 }
 
@@ -98,7 +98,7 @@ func short(d time.Duration) string {
 
 // Preface says what is about to be dialled, and what the store knows of it.
 func (b *Board) Preface(c Call, numbers []Number) string {
-	known := "the store does not know this number"
+	known := "this number has no record"
 	for _, n := range numbers {
 		if n.PublicNumber == c.To.String() {
 			known = fmt.Sprintf("routing_authority=%s porting_state=%s", n.RoutingAuthority, n.PortingState)
@@ -112,7 +112,7 @@ func (b *Board) Preface(c Call, numbers []Number) string {
 		}
 	}
 	if numbers == nil {
-		known = "what is known of it, that edge knows"
+		known = "the number's record is on that edge"
 	}
 	return fmt.Sprintf("%s\n%s\n", b.Bold(fmt.Sprintf("%s calls %s through the edge on %s", c.From, c.To, c.Via)), b.Dim(indent(known, 2)))
 }
@@ -121,11 +121,11 @@ func (b *Board) Preface(c Call, numbers []Number) string {
 func (b *Board) Conclude(r Result) string {
 	who := r.Gateway
 	if who == "" {
-		who = "somebody"
+		who = "an unknown gateway"
 	}
-	heard := "nothing was heard"
+	heard := "no audio received"
 	if r.Heard > 0 {
-		heard = fmt.Sprintf("%d packets of its tone were heard", r.Heard)
+		heard = fmt.Sprintf("%d audio packets received", r.Heard)
 	}
 	return "\n" + b.paint(green, "answered") + fmt.Sprintf(" by %s; %s", who, heard)
 }

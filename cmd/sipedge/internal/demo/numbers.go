@@ -61,18 +61,18 @@ func Numbers() []Number {
 		return n
 	}
 	return []Number{
-		with(legacy, AnsweredByLegacy, "legacy answers, a low tone", nil),
-		with(legacy, "+12025550101", "legacy, by a shadow number", func(n *Number) { n.LegacyRoute, n.LegacyDestination = "legacy-pstn", "+12025550177" }),
-		with(legacy, "+12025550102", "legacy answers until active", func(n *Number) { n.PortingState, n.CustomerAssignment = "armed", "acme" }),
-		with(ours, AnsweredBySpeakOps, "SpeakOps answers, 3 notes", nil),
+		with(legacy, AnsweredByLegacy, "legacy answers (low tone)", nil),
+		with(legacy, "+12025550101", "legacy, via a shadow number", func(n *Number) { n.LegacyRoute, n.LegacyDestination = "legacy-pstn", "+12025550177" }),
+		with(legacy, "+12025550102", "legacy answers (port pending)", func(n *Number) { n.PortingState, n.CustomerAssignment = "armed", "acme" }),
+		with(ours, AnsweredBySpeakOps, "SpeakOps answers (3 notes)", nil),
 		with(ours, "+12025550121", "SpeakOps answers", func(n *Number) { n.PortingState = "ported" }),
 		with(ours, "+18005550123", "toll-free: SpeakOps answers", func(n *Number) { n.NumberType, n.UnderlyingCarrier = "toll_free", "" }),
 		with(legacy, "+12025550140", "busy: 486", func(n *Number) { n.Manners = map[string]Manner{LegacyA: Busy, LegacyB: Busy} }),
-		with(ours, "+12025550141", "rings; after 20 s 480", func(n *Number) { n.Manners = map[string]Manner{SpeakOpsA: Rings} }),
-		with(legacy, "+12025550142", "legacy-a fails, -b answers", func(n *Number) { n.Manners = map[string]Manner{LegacyA: Fails} }),
-		with(legacy, "+12025550150", "override block: refused", func(n *Number) { n.Override, n.OverrideReason = "block", "fraud seen on this number" }),
-		with(legacy, "+12025550151", "override force_speakops", func(n *Number) { n.Override, n.OverrideReason = "force_speakops", "legacy trunk is down" }),
-		with(legacy, "+12025550130", "nobody carries it: 404", func(n *Number) { n.PortingState, n.RoutingAuthority = "cancelled", "none" }),
+		with(ours, "+12025550141", "no answer: 480 after 20 s", func(n *Number) { n.Manners = map[string]Manner{SpeakOpsA: Rings} }),
+		with(legacy, "+12025550142", "fails over to legacy-b", func(n *Number) { n.Manners = map[string]Manner{LegacyA: Fails} }),
+		with(legacy, "+12025550150", "blocked by an override: 603", func(n *Number) { n.Override, n.OverrideReason = "block", "fraud reported on this number" }),
+		with(legacy, "+12025550151", "forced to SpeakOps (override)", func(n *Number) { n.Override, n.OverrideReason = "force_speakops", "legacy trunk is down" }),
+		with(legacy, "+12025550130", "port canceled: 404", func(n *Number) { n.PortingState, n.RoutingAuthority = "cancelled", "none" }),
 	}
 }
 
@@ -83,7 +83,7 @@ func Cutting() []Number {
 	for i := range all {
 		all[i] = Number{
 			PublicNumber: fmt.Sprintf("+1202555%04d", 160+i), NumberType: "local", PortingState: "foc_confirmed", RoutingAuthority: "legacy",
-			CurrentServingProvider: "northern", UnderlyingCarrier: "northern-lec", CustomerAssignment: "globex", Happens: "moves with its order",
+			CurrentServingProvider: "northern", UnderlyingCarrier: "northern-lec", CustomerAssignment: "globex", Happens: "flips with the demo order",
 		}
 	}
 	return all

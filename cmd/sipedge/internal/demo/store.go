@@ -15,7 +15,7 @@ import (
 func OpenStore() (*miniredis.Miniredis, error) {
 	m := miniredis.NewMiniRedis()
 	if err := m.Start(); err != nil {
-		return nil, fmt.Errorf("embedded redis: %w", err)
+		return nil, fmt.Errorf("cannot start the embedded Redis: %w", err)
 	}
 	var life [20]byte
 	_, _ = rand.Read(life[:]) // never fails

@@ -108,5 +108,5 @@ func (t *Traffic) Verdict() string {
 		}
 		return fmt.Sprintf("%d ms %s (%s)", n.at.Sub(t.at).Abs().Milliseconds(), word, n.edge)
 	}
-	return fmt.Sprintf("last call on legacy %s, first on speakops %s; of %d calls %d failed", far(t.last, "before"), far(t.first, "after"), t.placed, t.failed)
+	return fmt.Sprintf("last call on legacy %s, first on speakops %s; %d calls, %d failed", far(t.last, "before"), far(t.first, "after"), t.placed, t.failed)
 }

@@ -58,16 +58,16 @@ func (e Ended) Carried() bool { return e.Gateway != "" }
 // String is the end of a call in one line.
 func (e Ended) String() string {
 	if e.Outcome == "answered" {
-		return fmt.Sprintf("answered by %s after %s, %s long, hung up by the %s", e.Gateway, seconds(e.Setup), seconds(e.Duration), e.HungUpBy)
+		return fmt.Sprintf("answered by %s after %s, lasted %s, hung up by the %s", e.Gateway, seconds(e.Setup), seconds(e.Duration), e.HungUpBy)
 	}
 	var tried []string
 	for _, a := range e.Attempts {
 		if a.Code == 487 && (e.Outcome == "canceled" || e.Outcome == "no_answer") {
 			tried = append(tried, a.Gateway+" rang") // 487 answers the CANCEL of the edge
 		} else if a.Code != 0 {
-			tried = append(tried, fmt.Sprintf("%s said %d", a.Gateway, a.Code))
+			tried = append(tried, fmt.Sprintf("%s returned %d", a.Gateway, a.Code))
 		} else {
-			tried = append(tried, a.Gateway+" said nothing final")
+			tried = append(tried, a.Gateway+" sent no final response")
 		}
 	}
 	return fmt.Sprintf("%s, %d to the caller (%s)", strings.ReplaceAll(e.Outcome, "_", " "), e.Code, strings.Join(tried, "; "))

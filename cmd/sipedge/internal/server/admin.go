@@ -97,11 +97,11 @@ func (h health) Health() admin.Report {
 		}
 	})
 	if offset := h.clock.StoreOff().Round(time.Second); offset != 0 {
-		effect := ", and cutovers flip by it. Correct it on that host: the edges recover immediately if it was behind, or after twice the offset if it was ahead"
+		effect := ", and cutovers flip on Redis time. Fix that clock: the edges recover immediately if it was slow, or after twice the offset if it was fast"
 		if h.clock.Status().Skew != 0 {
-			effect = "; cutovers flip by the time that the edges knew before, which their own clocks confirm. Correct it on that host; the edges detect the change"
+			effect = ". Cutovers still flip on time, because the edges' own clocks agree. Fix the Redis host's clock; the edges detect the change automatically"
 		}
-		degraded("store_clock", "the clock of the Redis host is off by "+offset.String()+" from this machine's synchronized clock"+effect)
+		degraded("store_clock", "the Redis host's clock differs by "+offset.String()+" from this host's synchronized clock"+effect)
 	}
 	for _, detail := range h.unplannedPorts() {
 		degraded("ported_unplanned", detail)

@@ -43,10 +43,10 @@ type member struct {
 func openMember(cfg *configs.Edge, rdb redis.UniversalClient, table *routing.Table, loaded func() bool, version string, log *slog.Logger) (m *member, err error) {
 	m = &member{version: version}
 	m.clock, err = clock.New(clock.Options{Path: filepath.Join(cfg.Edge.DataDir, "clock.json"), Jumped: func(j clock.Jump) {
-		log.Error("redis clock jumped: the clock interval covers both times until every edge has read the new one", "by", j.By, "failover", j.Failover)
+		log.Error("redis clock jumped; clock uncertainty is increased until all edges resynchronize", "by", j.By, "failover", j.Failover)
 	}})
 	if err != nil {
-		log.Warn("store time is unknown until redis responds", "error", err)
+		log.Warn("redis time is unknown until redis responds", "error", err)
 	}
 	if m.ledger, err = ledger.New(rdb, cfg.Redis.Prefix, ledger.Options{}); err != nil {
 		return nil, ConfigError{err}

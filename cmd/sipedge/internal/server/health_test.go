@@ -38,7 +38,7 @@ func TestHealthNamesAWrongStoreClock(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := health{healthy{}, d, c, func() []string { return nil }}
-	for by, want := range map[time.Duration]string{0: "", -10 * time.Minute: "off by -10m0s"} {
+	for by, want := range map[time.Duration]string{0: "", -10 * time.Minute: "differs by -10m0s"} {
 		c.Hear(clock.Reading{Store: time.Unix(1_800_000_000, 0).Add(by), Epoch: by.String(), Settled: true}, c.Mark())
 		r := o.Health()
 		if want == "" && len(r.Degraded) > 0 || want != "" && (len(r.Degraded) != 1 || !strings.Contains(r.Degraded[0].Detail, want)) {
@@ -47,7 +47,7 @@ func TestHealthNamesAWrongStoreClock(t *testing.T) {
 	}
 	const skew = 10 * time.Minute
 	c.Hear(clock.Reading{Store: time.Unix(1_800_000_000, 0), Skew: skew, Epoch: "kept", Settled: true}, c.Mark())
-	if r := o.Health(); len(r.Degraded) != 1 || !strings.Contains(r.Degraded[0].Detail, "off by -10m0s") || !strings.Contains(r.Degraded[0].Detail, "the time that the edges knew") {
+	if r := o.Health(); len(r.Degraded) != 1 || !strings.Contains(r.Degraded[0].Detail, "differs by -10m0s") || !strings.Contains(r.Degraded[0].Detail, "Cutovers still flip on time") {
 		t.Errorf("%+v", r)
 	}
 }

@@ -60,7 +60,7 @@ func (s linkStore) KeepLink(ctx context.Context, hash string, l admin.ViewLink) 
 		return err
 	}
 	if len(all) >= maxLinks {
-		return admin.NewProblem(http.StatusConflict, "too_many_links", "%d links are active; withdraw some", len(all))
+		return admin.NewProblem(http.StatusConflict, "too_many_links", "the limit of %d active links has been reached; revoke one first", len(all))
 	}
 	author, _ := s.people.Account(l.By)
 	text, err := json.Marshal(storedLink{l, author.Credential})

@@ -74,9 +74,9 @@ func (f *recordFiles) logFailures(ctx context.Context, log *slog.Logger) error {
 		f.writeErrors(func(name, err string) {
 			switch {
 			case err != "" && !failing[name]:
-				log.Error("records cannot be written: calls continue, and lines are buffered in memory until it is full", "log", name, "error", err)
+				log.Error("cannot write records; buffering in memory while calls continue", "log", name, "error", err)
 			case err == "" && failing[name]:
-				log.Info("records are written again", "log", name, "lost", dropped[name]-droppedBefore[name])
+				log.Info("record writing recovered", "log", name, "lost", dropped[name]-droppedBefore[name])
 			}
 			if failing[name] = err != ""; err == "" {
 				droppedBefore[name] = dropped[name]

@@ -51,11 +51,11 @@ type reloader struct {
 // Reload implements admin.Reloader.
 func (r *reloader) Reload(ctx context.Context) error {
 	if r.load == nil {
-		return errors.New("this edge has no configuration file to read again")
+		return errors.New("cannot reload: this edge was started without a configuration file")
 	}
 	cfg, waiting, err := r.reload(ctx)
 	if err != nil {
-		r.log.Error("reload refused, the old configuration stays", "error", err)
+		r.log.Error("reload failed; keeping the previous configuration", "error", err)
 		return err
 	}
 	r.waiting.Store(&waiting)

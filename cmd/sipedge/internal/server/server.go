@@ -199,10 +199,10 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 		if restored && feed.Reach(ctx, rdb, redisWait/4) != nil {
 			log.Warn("redis unreachable: serving numbers from the disk snapshot", "numbers", table.Len(), "age", numbers.Age().Round(time.Second))
 		} else if waitForNumbers(ctx, numbers, log) && table.Len() == 0 {
-			log.Warn("there are no numbers: every call is refused as number_unknown; import them, or correct redis.prefix", "prefix", cfg.Redis.Prefix)
+			log.Warn("no numbers found, so all calls are rejected; import numbers or check redis.prefix", "prefix", cfg.Redis.Prefix)
 		}
 		if joined, why := member.waitUntilJoined(ctx, started.Add(joinWait)); !joined && ctx.Err() == nil {
-			log.Warn("not a member of the fleet yet: calls are refused with 503 until it is", "why", why)
+			log.Warn("rejecting calls with 503 until this edge joins the fleet", "why", why)
 		}
 		_ = limits.Report(ctx, edge.Doors()) // it logs its own errors
 		if err := edge.Open(ctx); err != nil {

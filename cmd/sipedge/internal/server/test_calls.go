@@ -95,7 +95,7 @@ func (t *testCaller) TestCall(ctx context.Context, number, side string) (admin.T
 	cfg := t.config()
 	_, via, err := findTestListener(cfg)
 	if err != nil {
-		return admin.TestCall{}, admin.NewProblem(http.StatusConflict, "no_test_trunk", "this edge places no test calls: %s", err)
+		return admin.TestCall{}, admin.NewProblem(http.StatusConflict, "no_test_trunk", "this edge cannot place test calls: %s", err)
 	}
 	r, err := testcall.Place(ctx, testcall.Call{
 		Edge: via.addr.String(), Transport: via.transport, Local: via.source, To: number, Override: side, Ring: manualRing, Talk: manualTalk,
@@ -123,7 +123,7 @@ type localListener struct {
 // from this host. See testSource for the source address of such a call.
 func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) {
 	if cfg.Cutover.TestTrunk == "" {
-		return nil, localListener{}, errors.New("cutover.test_trunk is not set; place a call to each side by hand (cutoverctl testcall NUMBER --via HOST:PORT)")
+		return nil, localListener{}, errors.New("cutover.test_trunk is not set; call each side manually with cutoverctl testcall NUMBER --via HOST:PORT")
 	}
 	for i := range cfg.Trunks {
 		t := &cfg.Trunks[i]
@@ -140,9 +140,9 @@ func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) 
 				}
 			}
 		}
-		return nil, localListener{}, fmt.Errorf("trunk %s does not admit calls from this edge's own addresses; add the address of a UDP or TCP listener to its sources", t.ID)
+		return nil, localListener{}, fmt.Errorf("trunk %s does not accept calls from this edge; add the address of a UDP or TCP listener to its sources", t.ID)
 	}
-	return nil, localListener{}, fmt.Errorf("cutover.test_trunk: there is no trunk %s", cfg.Cutover.TestTrunk)
+	return nil, localListener{}, fmt.Errorf("cutover.test_trunk: trunk %s does not exist", cfg.Cutover.TestTrunk)
 }
 
 // testSource returns an address that t admits and from which this host can call addr: addr itself
