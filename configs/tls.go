@@ -103,6 +103,7 @@ func (e *Edge) resolve(dir string) {
 		}
 	}
 	absolute(&e.Edge.DataDir)
+	absolute(e.Customers.files()...)
 	for i := range e.SIP.Listen {
 		absolute(&e.SIP.Listen[i].Cert, &e.SIP.Listen[i].ClientCA)
 		more := optional(e.SIP.Listen[i].Certificates)

@@ -51,7 +51,7 @@ func TestFullDiskStopsNoCall(t *testing.T) {
 		})
 	}
 	text := edge.Text()
-	for _, said := range []string{"records cannot be written", "records are written again"} {
+	for _, said := range []string{"cannot write records", "record writing recovered"} {
 		if n := strings.Count(text, said); n < 1 || n > 3 { // once for decisions, CDRs and the journal
 			t.Errorf("the log says %q %d times", said, n)
 		}

@@ -56,7 +56,7 @@ lookups:
   sources: [ { type: telnyx, url: "https://lookup.example.net/v2", token: "file:/webhook.secret", rate: 2, daily_budget: 500, timeout: 3s },
              { name: vendor, type: http, url: "https://lrn.example.net/?key=${PASSWORD}&tn={digits}", fields: { lrn: lrn } },
              { type: sip_redirect, uri: "sip:lrn.example.net", from: "+12025550199", username: edge, password: "file:/webhook.secret" } ]
-customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt } }
+customers: { webhook: { url: "https://ops.example.com/customers", secret: "file:/webhook.secret" }, templates: { date: /date.txt }, company: SpeakOps, smtp: { address: "smtp.example.com:465", security: tls, username: edge, password: "file:/webhook.secret", from: "SpeakOps <porting@example.com>", reply_to: help@example.com, tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: smtp.example.com, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] } }, status_page: { url: "https://port.example.com", listen: "192.0.2.1:8444", tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt } } }
 limits: { shared: true, blocked_callers: [ "+12025550199", "+675*" ] }
 admin: { listen: "192.0.2.1:8080", tls: { cert: /good.crt, key: "file:/good.key", client_ca: /good.crt }, insecure: true, oidc: { issuer: "https://id.example.net", client_id: sipedge, client_secret: "file:/sentinel.password" },
          tokens: [ { name: anna, role: viewer, oidc: "248289761001" } ] }
