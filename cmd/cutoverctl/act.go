@@ -7,6 +7,7 @@ import (
 
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/sipedge/admin"
+	"github.com/speakops/sipedge/sipedge/admin/brief"
 	"github.com/speakops/sipedge/sipedge/admin/client"
 )
 
@@ -14,8 +15,8 @@ import (
 // what would change, asks, and asks the edge for exactly that.
 type acting struct {
 	targets
-	Reason string `placeholder:"REASON" help:"For the journal."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	Reason string `placeholder:"REASON" help:"Reason to record in the journal."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // run carries an action out; at is that of a move.
@@ -32,7 +33,7 @@ func (c *acting) run(ctx context.Context, d *desk, action, at string) error {
 	if err != nil {
 		return err
 	}
-	question := fmt.Sprintf("%s %s for %s?", strings.ToUpper(action[:1])+action[1:], p.Cutover, count(p.Count, "number"))
+	question := fmt.Sprintf("%s %s (%s)?", brief.Upper(strings.Replace(action, "rollback", "roll back", 1)), p.Cutover, count(p.Count, "number"))
 	if err := d.sure(c.Yes, question); err != nil {
 		return err
 	}
@@ -84,10 +85,10 @@ func drawProposal(p *paper, x *admin.Proposal) {
 	}
 	p.line("  %s%s", p.in(faint, strings.Join(x.Numbers, " ")), more)
 	for _, s := range x.Steps {
-		p.line("  from %s  %s", p.in(plain, instant(s.At)), p.in(bold, s.Authority))
+		p.line("  calls go to %s starting %s", p.in(bold, s.Authority), p.in(plain, instant(s.At)))
 	}
 	if x.Earliest != "" {
-		p.line("  takes force %s", p.in(plain, x.Earliest))
+		p.line("  takes effect %s", p.in(plain, x.Earliest))
 	}
 	for _, s := range x.Says {
 		p.line("  %s", p.in(plain, s))
@@ -109,11 +110,11 @@ func drawChanged(p *paper, x *admin.Changed) {
 		}
 		p.line("%s", p.in(wary, "  "+m.Edge+": "+last+" "+m.Because))
 		if m.Because == "" {
-			p.line("    if it is really stopped: %s", p.in(plain, cutover.MemberID(m.Edge).OffCommand()))
+			p.line("    If it is permanently stopped, run: %s", p.in(plain, cutover.MemberID(m.Edge).OffCommand()))
 		}
 	}
 	if x.Replicas != "" {
-		p.line("  copied to %s replicas", p.in(plain, x.Replicas))
+		p.line("  replicated to %s Redis replicas", p.in(plain, x.Replicas))
 	}
 	p.line("")
 	drawCutover(p, &x.Cutover)

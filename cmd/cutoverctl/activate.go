@@ -7,9 +7,9 @@ import (
 )
 
 type activateCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
-	At      string `placeholder:"TIME" help:"When to ask the carrier: 2026-03-03T16:00:00Z, or \"2026-03-03 10:00 America/Chicago\" (now)."`
-	Yes     bool   `short:"y" help:"Do not ask."`
+	Cutover string `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
+	At      string `placeholder:"TIME" help:"Request activation at this time, such as 2026-03-03T16:00:00Z or \"2026-03-03 10:00 America/Chicago\" (default: now)."`
+	Yes     bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run implements the command.
@@ -18,7 +18,7 @@ func (c *activateCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "Have the carrier activate the numbers of "+c.Cutover+"? That cannot be taken back by a command."); err != nil {
+	if err := d.sure(c.Yes, "Ask the carrier to activate the numbers of "+c.Cutover+"? This cannot be undone."); err != nil {
 		return err
 	}
 	a, err := edge.Activate(ctx, c.Cutover, admin.Activating{At: c.At})

@@ -9,9 +9,9 @@ import (
 
 type approveCmd struct {
 	targets
-	Action string `enum:"arm,rollback" default:"arm" help:"What to approve: arm or rollback (${default})."`
-	Digest string `placeholder:"DIGEST" help:"Only if the proposal still has this digest, which the operator sent you."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	Action string `enum:"arm,rollback" default:"arm" help:"Action to approve: arm or rollback (default: ${default})."`
+	Digest string `placeholder:"DIGEST" help:"Approve only if the plan still has this digest. Get it from the operator who planned the cutover."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run shows the proposal, asks, and approves what was shown.
@@ -19,7 +19,7 @@ func (c *approveCmd) Run(ctx context.Context, d *desk) error {
 	id, single := c.single()
 	switch {
 	case !single && c.Digest != "":
-		return badUsage{errors.New("--digest applies to one cutover")}
+		return badUsage{errors.New("--digest requires exactly one cutover")}
 	case !single:
 		action := map[string]string{"arm": "approve", "rollback": "approve_rollback"}[c.Action]
 		return d.runBatch(ctx, c.query(action, ""), requestFlags{Yes: c.Yes})
@@ -34,12 +34,12 @@ func (c *approveCmd) Run(ctx context.Context, d *desk) error {
 	}
 	p.Hinders = nil // they concern who acts, and say that an approval is missing
 	if c.Digest != "" && c.Digest != p.Digest {
-		return admin.NewProblem(409, "conflict", "the proposal has the digest %s, not %s: it was edited; read it again", p.Digest, c.Digest)
+		return admin.NewProblem(409, "conflict", "the plan has changed: its digest is %s, not %s; review it again before approving", p.Digest, c.Digest)
 	}
 	if !c.Yes {
 		drawProposal(d.paper(d.Err, p), &p)
 	}
-	if err := d.sure(c.Yes, "Approve exactly this?"); err != nil {
+	if err := d.sure(c.Yes, "Approve the change shown above?"); err != nil {
 		return err
 	}
 	x, err := edge.Approve(ctx, id, admin.Approving{Action: c.Action, Digest: p.Digest})

@@ -11,7 +11,7 @@ import (
 )
 
 type backupCmd struct {
-	File string `arg:"" type:"path" placeholder:"FILE" help:"Where to. A file that is there is replaced only when the new one is whole."`
+	File string `arg:"" type:"path" placeholder:"FILE" help:"File to write. An existing file is replaced only after the new backup is complete."`
 }
 
 // Run writes the file and reads it at the same time: what is not whole is not kept.
@@ -27,7 +27,7 @@ func (c *backupCmd) Run(ctx context.Context, d *desk) error {
 	defer from.Close()
 	to, finish, err := output.Replace(c.File)
 	if err != nil {
-		return badUsage{fmt.Errorf("%s: cannot be written: %w", c.File, err)}
+		return badUsage{fmt.Errorf("cannot write %s: %w", c.File, err)}
 	}
 	bar := progress.New(-1, d.Err)
 	got, err := backup.Read(io.TeeReader(from, to), func([]byte) error { bar.Add(1); return nil })
@@ -39,7 +39,7 @@ func (c *backupCmd) Run(ctx context.Context, d *desk) error {
 		err = ferr
 	}
 	if err != nil {
-		return fmt.Errorf("%s was not written: %w", c.File, err)
+		return fmt.Errorf("backup failed, and %s was not written: %w", c.File, err)
 	}
 	return d.show(summaryOf(got), func(p *paper) { p.line("%s: %s", c.File, describe(got)) })
 }
@@ -62,6 +62,6 @@ func describe(b *backup.Contents) string {
 			orders++
 		}
 	}
-	return fmt.Sprintf("%s, %s, %s, %d entries of the journal, as of %s", count(b.Found.Numbers, "number"), count(orders, "order"),
-		count(len(b.Committed.Schedule), "live cutover"), b.Found.Entries, instant(b.At))
+	return fmt.Sprintf("%s, %s, %s, %d journal entries, as of %s", count(b.Found.Numbers, "number"), count(orders, "order"),
+		count(len(b.Committed.Schedule), "active cutover"), b.Found.Entries, instant(b.At))
 }

@@ -14,7 +14,7 @@ import (
 
 // targets names cutovers, or selects them.
 type targets struct {
-	Cutovers []string `arg:"" optional:"" name:"cutover" placeholder:"CUTOVER" help:"One or more cutovers."`
+	Cutovers []string `arg:"" optional:"" name:"cutover" placeholder:"CUTOVER" help:"One or more cutover IDs."`
 	selectorFlags
 }
 
@@ -32,9 +32,11 @@ func (t *targets) query(action, at string) admin.BatchQuery {
 
 // requestFlags are the flags of commands that end by requesting an approval.
 type requestFlags struct {
-	Reason         string `placeholder:"REASON" help:"Record why in the journal."`
-	AcceptWarnings string `placeholder:"REASON" help:"Accept the lint warnings that are shown, for this reason."`
-	Yes            bool   `short:"y" help:"Do not ask. This accepts no warnings."`
+	Reason         string `placeholder:"REASON" help:"Reason to record in the journal."`
+	AcceptWarnings string `placeholder:"REASON" help:"Accept the lint warnings and record this reason."`
+	Yes            bool   `short:"y" help:"Skip the confirmation prompt. Warnings still require --accept-warnings."`
+
+	warningsShown bool // the command has already printed the warnings
 }
 
 // batchTimeout matches the edge's limit for a batch.
@@ -58,7 +60,7 @@ func (d *desk) runBatch(ctx context.Context, q admin.BatchQuery, f requestFlags)
 // batch is runBatch without the report. Blocked cutovers are returned as failed.
 func (d *desk) batch(ctx context.Context, q admin.BatchQuery, f requestFlags) (report admin.BatchReport, err error) {
 	if selects := q.Select != (admin.Selector{}); selects == (len(q.Cutovers) > 0) {
-		return report, badUsage{errors.New("name one or more cutovers, or select them with --all, --due, --customer or --losing")}
+		return report, badUsage{errors.New("specify either cutover IDs or a selection (--all, --due, --customer or --losing)")}
 	}
 	if err := q.Select.Check(); err != nil {
 		return report, badUsage{fmt.Errorf("--%w", err)}
@@ -111,7 +113,7 @@ func (d *desk) confirmBatch(b *admin.Batch, all, ready []admin.PreviewItem, f re
 	arms := slices.ContainsFunc(ready, func(item admin.PreviewItem) bool { return item.Arms })
 	if out := d.paper(d.Err, all); !f.Yes {
 		drawPreview(out, all)
-	} else {
+	} else if !f.warningsShown {
 		drawWarnings(out, ready)
 	}
 	verb := map[string]string{"request": "request approval of", "approve_rollback": "approve the rollback of", "rollback": "roll back"}[b.Action]
@@ -131,7 +133,7 @@ func (d *desk) confirmBatch(b *admin.Batch, all, ready []admin.PreviewItem, f re
 	for _, item := range ready {
 		numbers += item.Count
 	}
-	return d.sure(f.Yes, fmt.Sprintf("%s %s with %s?", strings.ToUpper(verb[:1])+verb[1:], count(len(ready), "cutover"), count(numbers, "number")))
+	return d.sure(f.Yes, fmt.Sprintf("%s %s (%s)?", strings.ToUpper(verb[:1])+verb[1:], count(len(ready), "cutover"), count(numbers, "number")))
 }
 
 // showBatch prints a report and the next command. It returns an exit code if a cutover failed.

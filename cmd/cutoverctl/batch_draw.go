@@ -35,7 +35,7 @@ func drawPreview(p *paper, items []admin.PreviewItem) {
 			p.line("%s: %s", item.Cutover, p.in(wary, detail))
 		}
 		if len(item.Hinders) > 0 {
-			p.line("%s", p.in(bad, item.Cutover+" is left out: "+item.Hinders[0]))
+			p.line("%s", p.in(bad, item.Cutover+" will be skipped: "+item.Hinders[0]))
 		}
 	}
 	drawWarnings(p, items)
@@ -64,7 +64,7 @@ func someOf(ids []string) string {
 
 func drawReport(p *paper, report *admin.BatchReport) {
 	if len(report.Results) == 0 {
-		p.line("No cutover needs this; nothing was changed.")
+		p.line("No matching cutover needs this action. Nothing was changed.")
 		return
 	}
 	var waiting []string
@@ -87,12 +87,12 @@ func drawReport(p *paper, report *admin.BatchReport) {
 		p.line("%s", strings.Join(parts, ", "))
 	}
 	if totals["held"] > 0 {
-		drawNext(p, []admin.Next{{Command: "cutoverctl resume", For: "put the held flips back on the schedule"}})
+		drawNext(p, []admin.Next{{Command: "cutoverctl resume", For: "resume the held flips"}})
 	}
 	if len(waiting) > 5 {
 		waiting = []string{"--all"}
 	}
 	if len(waiting) > 0 {
-		drawNext(p, []admin.Next{{Command: "cutoverctl approve " + strings.Join(waiting, " "), For: "for the approver; the approval arms it"}})
+		drawNext(p, []admin.Next{{Command: "cutoverctl approve " + strings.Join(waiting, " "), For: "run as the approver; approval also arms the cutover"}})
 	}
 }

@@ -168,16 +168,16 @@ func (b *board) View() string {
 	var s strings.Builder
 	p := &paper{out: &s, colour: b.colour, names: b.names}
 	if b.last.at.IsZero() && b.last.err == nil {
-		return "asking " + printable(b.edge.Edge()) + " ...\n"
+		return "Connecting to " + printable(b.edge.Edge()) + " ...\n"
 	}
 	wide := b.width
 	if wide == 0 {
 		wide = 80
 	}
 	if b.last.err != nil {
-		p.flow(wide, brief.Strong("bad", "No news: %s", b.last.err))
+		p.flow(wide, brief.Strong("bad", "Update failed: %s", b.last.err))
 		if !b.last.at.IsZero() {
-			p.flow(wide, brief.Strong("bad", "What follows is %s old.", brief.SpanText(b.now.Sub(b.last.at))))
+			p.flow(wide, brief.Strong("bad", "The data below is %s old.", brief.SpanText(b.now.Sub(b.last.at))))
 		}
 		p.line("")
 	}
@@ -185,7 +185,7 @@ func (b *board) View() string {
 		drawBoard(p, &b.last, b.now.Add(b.skew), wide, b.height)
 	}
 	if !b.stopped {
-		p.line("%s", p.in(faint, "q quits"))
+		p.line("%s", p.in(faint, "Press q to quit"))
 	}
 	lines := strings.Split(s.String(), "\n")
 	for i := range lines {

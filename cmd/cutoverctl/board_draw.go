@@ -23,11 +23,11 @@ func drawBoard(p *paper, g *glance, store time.Time, wide, high int) {
 	foot := p.apart(func(p *paper) {
 		drawFleetCalls(p, g.edges, wide, len(said) == 0)
 		drawFleetLine(p, g.edges, wide)
-		state := "Store time " + brief.ClockText(store, time.UTC) + " UTC."
+		state := "Redis time: " + brief.ClockText(store, time.UTC) + " UTC."
 		if g.chain.Recovered {
 			p.flow(wide, brief.Strong("soft", "%s", state))
 		} else {
-			p.flow(wide, brief.Strong("soft", "%s", state), brief.Strong("bad", " The store has not recovered: nothing can be decided."))
+			p.flow(wide, brief.Strong("soft", "%s", state), brief.Strong("bad", " Redis has not recovered, so cutovers cannot be changed."))
 		}
 	})
 	room := high - strings.Count(foot, "\n") - 3
@@ -41,11 +41,11 @@ func drawBoard(p *paper, g *glance, store time.Time, wide, high int) {
 		p.write(block)
 	}
 	if len(blocks) == 0 {
-		p.line("No cutover is planned.")
+		p.line("No cutovers are planned.")
 		p.line("")
 	}
 	if more > 0 {
-		p.line("%s", p.in(faint, "and "+count(more, "cutover")+" more: cutoverctl cutovers"))
+		p.line("%s", p.in(faint, count(more, "more cutover")+" not shown. To list all: cutoverctl cutovers"))
 		p.line("")
 	}
 	p.write(foot)
@@ -74,7 +74,7 @@ func drawBoarded(p *paper, k *brief.Known, store time.Time, wide int, said map[s
 		p.flow(wide, warning...)
 	}
 	if k.Calls.Alone != "" {
-		p.flow(wide, brief.Strong("warn", "Calls of other edges are missing here: %s", k.Calls.Alone))
+		p.flow(wide, brief.Strong("warn", "Calls on other edges are not included: %s", k.Calls.Alone))
 	}
 	if b.Late != "" {
 		p.flow(wide, brief.Say("%s", b.Late))
@@ -88,14 +88,14 @@ func drawBoarded(p *paper, k *brief.Known, store time.Time, wide int, said map[s
 			event = "the planned time"
 		}
 		if store.Before(b.Flip) {
-			since = "to"
+			since = "until"
 		}
 		p.flow(wide, brief.Strong("strong", "%s", brief.Signed(store.Sub(b.Flip))), brief.Strong("soft", " %s %s at %s", since, event, brief.Both(b.Flip, store, b.Zone)))
 	}
 	if f := x.FirstCall; f != nil && x.Phase == "flipped" && !f.At.Before(b.Flip) {
-		class, text := "good", "The first call was answered there "+f.At.Sub(b.Flip).Round(time.Millisecond).String()+" after the flip, at "+brief.NameOf(f.Edge)+"."
+		class, text := "good", "The first call on the new side was answered "+f.At.Sub(b.Flip).Round(time.Millisecond).String()+" after the flip, on "+brief.NameOf(f.Edge)+"."
 		if f.Failed != "" {
-			class, text = "bad", "No call was answered there yet. The first one failed: "+brief.Outcome(f.Failed)+"."
+			class, text = "bad", "No call has been answered on the new side yet. The first call failed: "+brief.Outcome(f.Failed)+"."
 		}
 		p.flow(wide, brief.Strong(class, "%s", text))
 	}
@@ -107,7 +107,7 @@ func drawBoarded(p *paper, k *brief.Known, store time.Time, wide int, said map[s
 	for _, r := range b.Calls {
 		rows = append(rows, callCells(r.When+", "+r.Side.Name, r.Side.Word, r.Failed, r.Answered, r.Busy, r.OneWay))
 	}
-	p.table([]string{"CALLS TO ITS NUMBERS", "FAILED", "ANSWERED", "BUSY", "ONE-WAY"}, rows)
+	p.table([]string{"CALLS TO THESE NUMBERS", "FAILED", "ANSWERED", "BUSY", "ONE-WAY"}, rows)
 	p.line("")
 }
 
@@ -136,7 +136,7 @@ func drawFleetCalls(p *paper, edges []admin.FleetEdge, wide int, alarm bool) {
 	p.table([]string{"ALL CALLS, LAST MINUTE", "FAILED", "ANSWERED", "BUSY"}, rows)
 	for _, side := range []string{"speakops", "legacy"} {
 		if why := brief.DarkOf(edges, side); alarm && why != "" {
-			p.flow(wide, brief.Strong("alarm", "No call gets through to %s: %s.", side, why))
+			p.flow(wide, brief.Strong("alarm", "Calls cannot reach %s: %s.", side, why))
 		}
 	}
 	p.line("")
@@ -151,7 +151,7 @@ func drawFleetLine(p *paper, edges []admin.FleetEdge, wide int) {
 	}
 	for _, e := range all {
 		if !e.Ready {
-			bits = append(bits, brief.Strong("bad", ", %s not: %s", brief.NameOf(e.Edge), brief.Plain(cmp.Or(e.Because, "it does not say why"))))
+			bits = append(bits, brief.Strong("bad", ", %s not ready: %s", brief.NameOf(e.Edge), brief.Plain(cmp.Or(e.Because, "no reason reported"))))
 		}
 	}
 	p.flow(wide, append(bits, brief.Say("."))...)

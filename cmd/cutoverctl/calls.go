@@ -13,28 +13,28 @@ import (
 )
 
 type callsCmd struct {
-	Number  string `short:"n" placeholder:"NUMBER" help:"Public number or caller: the whole with +, or its last digits."`
-	Trunk   string `placeholder:"TRUNK" help:"That sent the call."`
-	Side    string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Only those that went to legacy or speakops, or to none."`
-	Gateway string `placeholder:"GATEWAY" help:"That answered, or was tried last."`
-	Route   string `placeholder:"ROUTE"`
-	Code    string `placeholder:"CODE" help:"Final response: 486, or 4xx."`
-	Because string `placeholder:"WORD" help:"Why it was decided as it was."`
-	Outcome string `placeholder:"WORD" help:"What became of it."`
-	State   string `placeholder:"STATE" enum:"open,answered,ended,failed,refused," default:"" help:"open, answered, ended, failed, refused."`
-	Failed  bool   `short:"x" help:"Only failed and refused ones."`
-	Test    bool   `help:"Only calls of test trunks."`
-	Since   moment `placeholder:"TIME" help:"Begun at this instant (RFC 3339) or later, or so long ago (10m or -10m)."`
-	Until   moment `placeholder:"TIME" help:"Begun before it."`
-	Limit   int    `default:"100" placeholder:"N" help:"At most so many, the latest (${default})."`
-	After   string `placeholder:"CURSOR" help:"Continue after the previous page."`
-	Follow  bool   `short:"f" help:"Go on with calls as they come, until interrupted."`
+	Number  string `short:"n" placeholder:"NUMBER" help:"Filter by called or calling number: a full E.164 number, or its last digits."`
+	Trunk   string `placeholder:"TRUNK" help:"Filter by inbound trunk."`
+	Side    string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Filter by the side that the call was routed to: legacy, speakops or none."`
+	Gateway string `placeholder:"GATEWAY" help:"Filter by the gateway that answered or was tried last."`
+	Route   string `placeholder:"ROUTE" help:"Filter by outbound route."`
+	Code    string `placeholder:"CODE" help:"Filter by final SIP response, such as 486 or 4xx."`
+	Because string `placeholder:"WORD" help:"Filter by routing reason, as shown in the REASON column."`
+	Outcome string `placeholder:"WORD" help:"Filter by call outcome, such as gateways_failed."`
+	State   string `placeholder:"STATE" enum:"open,answered,ended,failed,refused," default:"" help:"Filter by state: open, answered, ended, failed or refused."`
+	Failed  bool   `short:"x" help:"Show only failed and refused calls."`
+	Test    bool   `help:"Show only calls from test trunks."`
+	Since   moment `placeholder:"TIME" help:"Show calls that started at or after this time: an RFC 3339 timestamp, or an age such as 10m."`
+	Until   moment `placeholder:"TIME" help:"Show calls that started before this time."`
+	Limit   int    `default:"100" placeholder:"N" help:"Show at most the N most recent calls (default: ${default})."`
+	After   string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
+	Follow  bool   `short:"f" help:"Stream new calls until interrupted."`
 	filterFlag
 }
 
 // Help implements kong.HelpProvider.
 func (callsCmd) Help() string {
-	return "An edge keeps the messages of calls in memory: the last ones of each trunk, those in progress, and all that failed or came from a test trunk, as long as there is room."
+	return "Each edge keeps SIP messages in memory for calls in progress, each trunk's most recent calls, failed calls and calls from test trunks, up to telemetry.ladders.memory."
 }
 
 // Run implements the command.
@@ -64,11 +64,11 @@ func (c *callsCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table(callHead, rows)
 		if list.More > 0 {
-			p.line("%d more fit; ask with a larger --limit, or more exactly", list.More)
+			p.line("%d more not shown; raise --limit or add filters", list.More)
 		}
 		p.nextPage(list.Paging)
 		if list.Kept.Cut > 0 {
-			p.line("%d ladders had no room and lost messages: telemetry.ladders.memory", list.Kept.Cut)
+			p.line("SIP ladders truncated for lack of memory: %d; raise telemetry.ladders.memory", list.Kept.Cut)
 		}
 	})
 }
@@ -100,7 +100,7 @@ func (c *callsCmd) query(now time.Time) (url.Values, error) {
 	return q, nil
 }
 
-var callHead = []string{"CALL", "BEGUN", "TRUNK", "CALLER", "NUMBER", "STATE", "CODE", "ROUTE", "GATEWAY", "BECAUSE", "WHAT BECAME OF IT"}
+var callHead = []string{"CALL", "STARTED", "TRUNK", "CALLER", "NUMBER", "STATE", "CODE", "ROUTE", "GATEWAY", "REASON", "OUTCOME"}
 
 func callRow(c *ladder.Call) []any {
 	code := ""
@@ -133,7 +133,7 @@ func (c *callsCmd) follow(ctx context.Context, d *desk, query url.Values, calls 
 			return json.NewEncoder(d.Out).Encode(one)
 		}
 		if missed > 0 {
-			fmt.Fprintf(d.Out, "... %d calls came too fast\n", missed)
+			fmt.Fprintf(d.Out, "... calls skipped because the output could not keep up: %d\n", missed)
 		}
 		row := callRow(&one)
 		_, err := fmt.Fprintf(d.Out, "%s  %s  %s  %s -> %s  %s %s  %s %s  %s  %s\n", row[0], row[1], row[2], orElse(one.Caller, "anonymous"), orElse(one.PublicNumber, "no number"),

@@ -17,13 +17,13 @@ type carriersCmd struct {
 }
 
 type carriersCheckCmd struct {
-	Carrier string `arg:"" optional:"" placeholder:"CARRIER" help:"A name in carriers.accounts (default: all)."`
-	Report  string `type:"path" placeholder:"FILE" help:"Also write a report for a bug, without credentials, order IDs, numbers or customer data."`
+	Carrier string `arg:"" optional:"" placeholder:"CARRIER" help:"Account name from carriers.accounts (default: all accounts)."`
+	Report  string `type:"path" placeholder:"FILE" help:"Also write a report to attach to a bug. It omits credentials, order IDs, numbers and customer data."`
 }
 
 // Help implements kong.HelpProvider.
 func (*carriersCheckCmd) Help() string {
-	return "The edge lists the account's orders, parses up to five of them, and reads the carrier's webhook settings. Exit code 1: a check failed."
+	return "The edge lists the account's orders, parses up to five of them, and reads the carrier's webhook settings. Exits with code 1 if a check fails."
 }
 
 // Run implements the command.

@@ -78,17 +78,17 @@ func (s *settings) check(name string) error {
 	for i, e := range s.Edges {
 		switch {
 		case e.Name == "" || e.URL == "":
-			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: an edge has a name and a url", name, i))
+			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: name and url are required", name, i))
 		case seen[e.Name]:
-			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: %s is there twice; give each its own name", name, i, e.Name))
+			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: duplicate name %s; each edge needs a unique name", name, i, e.Name))
 		}
 		seen[e.Name] = true
 		if exposed(e.Token, name) {
-			wrong = append(wrong, fmt.Errorf("%s: edges[%d].token: others can read this file; chmod 600 it, or write file:PATH or ${ENV}", name, i))
+			wrong = append(wrong, fmt.Errorf("%s: edges[%d].token: this file is readable by other users; run chmod 600 on it, or set the token to file:PATH or ${ENV}", name, i))
 		}
 	}
 	if s.Default != "" && !seen[s.Default] {
-		wrong = append(wrong, fmt.Errorf("%s: default: %s is no edge of this file", name, s.Default))
+		wrong = append(wrong, fmt.Errorf("%s: default: %s is not listed under edges", name, s.Default))
 	}
 	if len(wrong) > 0 {
 		return badUsage{errors.Join(wrong...)}
@@ -143,7 +143,7 @@ func (s *settings) token(e place) (string, error) {
 	if name, ok := strings.CutPrefix(e.Token, "file:"); ok {
 		text, err := os.ReadFile(s.path(name))
 		if err != nil {
-			return "", badUsage{fmt.Errorf("token of %s: %w", e.Name, err)}
+			return "", badUsage{fmt.Errorf("cannot read the token for %s: %w", e.Name, err)}
 		}
 		return strings.TrimSpace(string(text)), nil
 	}
@@ -151,7 +151,7 @@ func (s *settings) token(e place) (string, error) {
 		name = strings.TrimSuffix(name, "}")
 		text := os.Getenv(name)
 		if text == "" {
-			return "", badUsage{fmt.Errorf("token of %s: the environment variable %.40s is not set", e.Name, name)}
+			return "", badUsage{fmt.Errorf("cannot read the token for %s: environment variable %.40s is not set", e.Name, name)}
 		}
 		return text, nil
 	}
@@ -171,7 +171,7 @@ func (s *settings) tls(e place) (*tls.Config, error) {
 		}
 		c.RootCAs = x509.NewCertPool()
 		if !c.RootCAs.AppendCertsFromPEM(text) {
-			return nil, badUsage{fmt.Errorf("%s holds no certificate", e.CA)}
+			return nil, badUsage{fmt.Errorf("%s contains no PEM certificate", e.CA)}
 		}
 	}
 	if e.Cert != "" {

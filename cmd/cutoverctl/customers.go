@@ -16,11 +16,11 @@ import (
 
 type customersCmd struct {
 	Show customersShowCmd `cmd:"" help:"Show a customer's record."`
-	Set  customersSetCmd  `cmd:"" help:"Set values of a customer's record. An empty value clears it."`
+	Set  customersSetCmd  `cmd:"" help:"Update a customer's record. An empty value clears the field."`
 }
 
 type customersShowCmd struct {
-	Customer string `arg:"" placeholder:"CUSTOMER" help:"The customer_assignment of the customer's numbers."`
+	Customer string `arg:"" placeholder:"CUSTOMER" help:"Customer name, as in the customer_assignment field of the number records."`
 }
 
 // Run implements the command.
@@ -37,10 +37,10 @@ func (c *customersShowCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type customersSetCmd struct {
-	Customer      string  `arg:"" placeholder:"CUSTOMER" help:"The customer_assignment of the customer's numbers."`
-	Name          *string `placeholder:"NAME" help:"The name on the account."`
-	ZIP           *string `name:"zip" placeholder:"ZIP" help:"The ZIP or postal code of the service address."`
-	AccountNumber *string `placeholder:"NUMBER" help:"The customer's account number with you."`
+	Customer      string  `arg:"" placeholder:"CUSTOMER" help:"Customer name, as in the customer_assignment field of the number records."`
+	Name          *string `placeholder:"NAME" help:"Name on the account."`
+	ZIP           *string `name:"zip" placeholder:"ZIP" help:"ZIP or postal code of the service address."`
+	AccountNumber *string `placeholder:"NUMBER" help:"Account number that you assigned to the customer."`
 	PINStdin      bool    `name:"pin-stdin" help:"Read the port-out PIN from standard input."`
 }
 
@@ -55,7 +55,7 @@ func (c *customersSetCmd) Run(ctx context.Context, d *desk) error {
 		change.PIN = new(strings.TrimSpace(string(pin)))
 	}
 	if change == (admin.CustomerAccountChange{}) {
-		return badUsage{errors.New("nothing to set; give --name, --zip, --account-number or --pin-stdin")}
+		return badUsage{errors.New("nothing to set; specify --name, --zip, --account-number or --pin-stdin")}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -98,10 +98,10 @@ func drawReview(p *paper, r *admin.PortOutReview) {
 	for _, f := range r.Fields {
 		rows = append(rows, []any{f.Field, f.Sent, cell{f.Result, map[string]shade{"match": good, "mismatch": bad}[f.Result]}})
 	}
-	p.table([]string{"FIELD", "IN THE REQUEST", "RESULT"}, rows)
+	p.table([]string{"FIELD", "SUBMITTED", "RESULT"}, rows)
 	if r.Customer == "" {
-		p.line("%s", p.in(wary, "nothing was compared: the numbers have no customer_assignment, or not the same one"))
+		p.line("%s", p.in(wary, "The request was not compared with a customer record because its numbers do not share one customer_assignment."))
 	} else if slices.ContainsFunc(r.Fields, func(f admin.PortOutField) bool { return f.Result == "not_on_file" }) {
-		p.line("%s", p.in(faint, printable(fmt.Sprintf("add what is not on file with: cutoverctl customers set %q", r.Customer))))
+		p.line("%s", p.in(faint, printable(fmt.Sprintf("To add the missing fields: cutoverctl customers set %q", r.Customer))))
 	}
 }

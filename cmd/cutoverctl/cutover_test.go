@@ -114,15 +114,15 @@ func TestReplace(t *testing.T) {
 		}
 	}
 	f.anew = true
-	refused("both run", "runs with the data folder that the fleet counts on")
+	refused("both run", "is still running with its registered data directory")
 	f.anew, f.missing = false, true
-	refused("there is no new one", "start it with its new data folder first")
+	refused("there is no new one", "start the edge with its new data directory first")
 	f.anew = true
-	if _, errs := do("anna", exitFailed, "edges replace edge-3 --yes"); !strings.Contains(errs, "no edge-3") {
+	if _, errs := do("anna", exitFailed, "edges replace edge-3 --yes"); !strings.Contains(errs, "edge-3: it is not a member") {
 		t.Errorf("%s", errs)
 	}
 	out, errs := do("anna", exitOK, "edges replace edge-2") // answers y
-	if strings.Count(errs, "[y/N]") != 1 || !strings.Contains(errs, "must be lost or never be used again, and nothing else may run as edge-2") || !strings.Contains(out, "edge-2 takes calls again") {
+	if strings.Count(errs, "[y/N]") != 1 || !strings.Contains(errs, "must never be used again, and no other process may run as edge-2") || !strings.Contains(out, "edge-2 is taking calls again") {
 		t.Errorf("%s%s", errs, out)
 	}
 }
@@ -138,7 +138,7 @@ func TestNothingHappensWithoutAYes(t *testing.T) {
 				continue // is asked once
 			}
 			code, out, errs := answering(t, in, append(strings.Fields(line), "--edge", url, "--token", approver)...)
-			if code != exitFailed || out != "" || !strings.Contains(errs, "nothing was done") {
+			if code != exitFailed || out != "" || !strings.Contains(errs, "Nothing was changed") {
 				t.Errorf("%s, answered %q: %d %s%s", line, in, code, out, errs)
 			}
 		}
@@ -173,7 +173,7 @@ func TestOrders(t *testing.T) {
 	golden(t, "orders_import", taken)
 	do("viv", exitForbidden, "orders import telnyx:77")
 	portable, _ := do("anna", exitFailed, "portable +12025550100 +12025550101")
-	for _, want := range []string{"yes", "no        North Telecom", "No coverage", "Mobile numbers move by wireless number portability. The customer brings the account number, the transfer PIN."} {
+	for _, want := range []string{"yes", "no        North Telecom", "No coverage", "Mobile numbers are ported through wireless number portability. The customer must provide: the account number; the transfer PIN."} {
 		if !strings.Contains(portable, want) {
 			t.Errorf("no %q in\n%s", want, portable)
 		}
@@ -196,7 +196,7 @@ func TestOrders(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.acks = "anna"
-	if out, _ := do("anna", exitOK, "plan --dry-run", file); !strings.Contains(out, "dry run") || f.told != "order: { id: o-1007 }\n" || f.plan != 1 {
+	if out, _ := do("anna", exitOK, "plan --dry-run", file); !strings.Contains(out, "Dry run") || f.told != "order: { id: o-1007 }\n" || f.plan != 1 {
 		t.Errorf("%q %s", f.told, out)
 	}
 	do("anna", exitUsage, "plan")
@@ -215,7 +215,7 @@ func TestBoard(t *testing.T) {
 	}
 	defer c.Close()
 	b := &board{ctx: t.Context(), edge: c}
-	if got := b.View(); !strings.HasPrefix(got, "asking ") {
+	if got := b.View(); !strings.HasPrefix(got, "Connecting to ") {
 		t.Errorf("before anything is known: %s", got)
 	}
 	var all strings.Builder
@@ -302,7 +302,7 @@ func TestTheBoardRuns(t *testing.T) {
 	f.phase = "armed"
 	f.mu.Unlock()
 	bus.Publish("cutover.armed", nil)
-	out.shows(t, "go to SpeakOps by themselves")
+	out.shows(t, "will move to SpeakOps at the scheduled time")
 	if _, err := keys.Write([]byte("q")); err != nil {
 		t.Fatal(err)
 	}
@@ -328,7 +328,7 @@ var _ = []any{admin.OrderDesk(&fleet{}), admin.CutoverReader(&fleet{}), admin.Cu
 func TestALargePlanIsNotCut(t *testing.T) {
 	p := &planInput{File: "-"}
 	large := "order: {}\n" + strings.Repeat("# a remark\n", maxPlan/10)
-	if items, err := p.items(t.Context(), &desk{streams: streams{In: strings.NewReader(large)}}, nil); items != nil || err == nil || !strings.Contains(err.Error(), "stdin: is larger than 4 MiB") {
+	if items, err := p.items(t.Context(), &desk{streams: streams{In: strings.NewReader(large)}}, nil); items != nil || err == nil || !strings.Contains(err.Error(), "stdin is larger than 4 MiB") {
 		t.Fatalf("%d items, %v", len(items), err)
 	}
 }
@@ -338,7 +338,7 @@ func TestAFailedFirstCallIsNoGoodNews(t *testing.T) {
 	var out strings.Builder
 	x := admin.Cutover{Phase: "flipped", Steps: []admin.StepOf{{At: began, Authority: "speakops"}}, FirstCall: &admin.FirstCall{Edge: "edge-1", At: began.Add(time.Second), Call: "0a", Failed: "gateways_failed"}}
 	drawBoarded(&paper{out: &out}, &brief.Known{Cutover: x}, began.Add(time.Minute), 80, map[string]bool{})
-	if want := "No call was answered there yet. The first one failed: no gateway took it."; !strings.Contains(out.String(), want) {
+	if want := "No call has been answered on the new side yet. The first call failed: all\ngateways failed."; !strings.Contains(out.String(), want) {
 		t.Errorf("%q lacks %q", out.String(), want)
 	}
 }
@@ -353,8 +353,8 @@ func TestTimesAreShownInTheZoneOfTheOrder(t *testing.T) {
 	drawCutover(&paper{out: &out}, &x)
 	for _, want := range []string{
 		"2026-03-03 09:00 America/Chicago (15:00Z) to 2026-03-03 19:00 America/Chicago (2026-03-04 01:00Z)",
-		"from 2026-03-03 10:00 America/Chicago (16:00Z)  speakops",
-		"approved by bo at 2026-03-03 09:00 America/Chicago (15:00Z), until 2026-03-04 09:00 America/Chicago (15:00Z)",
+		"calls go to speakops starting 2026-03-03 10:00 America/Chicago (16:00Z)",
+		"approved by bo at 2026-03-03 09:00 America/Chicago (15:00Z), valid until 2026-03-04 09:00 America/Chicago (15:00Z)",
 		"rehearsed at 2026-03-03 10:00 America/Chicago (16:00Z)",
 	} {
 		if !strings.Contains(out.String(), want) {

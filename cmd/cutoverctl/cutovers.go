@@ -14,12 +14,12 @@ import (
 
 // cutoversCmd groups what is done to cutovers as documents.
 type cutoversCmd struct {
-	Show   cutoversShowCmd   `cmd:"" default:"withargs" help:"Every cutover, or one in full."`
-	Delete cutoversDeleteCmd `cmd:"" help:"Delete a cutover that was planned by mistake."`
+	Show   cutoversShowCmd   `cmd:"" default:"withargs" help:"List cutovers, or show one in detail."`
+	Delete cutoversDeleteCmd `cmd:"" help:"Delete a cutover that was created by mistake."`
 }
 
 type cutoversDeleteCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
+	Cutover string `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
 	deleting
 }
 
@@ -30,8 +30,8 @@ func (c *cutoversDeleteCmd) Run(ctx context.Context, d *desk) error {
 
 // deleting is what the commands that delete plans have in common.
 type deleting struct {
-	Reason string `required:"" placeholder:"REASON" help:"For the journal."`
-	Yes    bool   `short:"y" help:"Do not ask. It is asked twice."`
+	Reason string `required:"" placeholder:"REASON" help:"Reason to record in the journal."`
+	Yes    bool   `short:"y" help:"Skip both confirmation prompts."`
 }
 
 func (c *deleting) run(ctx context.Context, d *desk, what, id string, remove func(*client.Client, context.Context, string, string) error) error {
@@ -39,20 +39,20 @@ func (c *deleting) run(ctx context.Context, d *desk, what, id string, remove fun
 	if err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "Was "+what+" planned by mistake?"); err != nil {
+	if err := d.sure(c.Yes, "Was "+what+" created by mistake?"); err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "It cannot be had back. Delete "+what+", and what people have approved of it?"); err != nil {
+	if err := d.sure(c.Yes, "Permanently delete "+what+" and its approvals?"); err != nil {
 		return err
 	}
 	if err := remove(edge, ctx, id, c.Reason); err != nil {
 		return err
 	}
-	return d.show(admin.Deleted{Deleted: id}, func(p *paper) { p.line("%s is deleted; the journal keeps what was planned", p.in(plain, what)) })
+	return d.show(admin.Deleted{Deleted: id}, func(p *paper) { p.line("Deleted %s. Its history remains in the journal.", p.in(plain, what)) })
 }
 
 type cutoversShowCmd struct {
-	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"One of them, in full."`
+	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"Show this cutover in detail."`
 	listFlags
 }
 
@@ -78,7 +78,7 @@ func (c *cutoversShowCmd) Run(ctx context.Context, d *desk) error {
 		for _, x := range list.Cutovers {
 			rows = append(rows, []any{x.Cutover, x.Order, phaseOf(&x), x.Count, x.Holder, x.Mode, order.InZone(flipAt(&x), locationOf(x.Zone)), waiting(x.Pending)})
 		}
-		p.table([]string{"CUTOVER", "ORDER", "PHASE", "NUMBERS", "HOLDER", "MODE", "FLIP", "WAITS FOR"}, rows)
+		p.table([]string{"CUTOVER", "ORDER", "PHASE", "NUMBERS", "ROUTED TO", "MODE", "FLIP", "WAITING FOR"}, rows)
 		p.nextPage(list.Paging)
 	})
 }
@@ -109,7 +109,7 @@ func phaseOf(x *admin.Cutover) cell {
 	case verdict.Class == "bad":
 		return cell{x.Phase + " (" + x.Watch.Finding + ")", bad}
 	case x.E911Open:
-		return cell{x.Phase + " (E911 open)", wary}
+		return cell{x.Phase + " (E911 unconfirmed)", wary}
 	}
 	return shadedPhase(x.Phase)
 }
@@ -138,23 +138,19 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	if x.AtSaid != "" && x.Zone == "" && at != "" { // an edge that names no zone
 		at = x.AtSaid
 	}
-	revision := ""
-	if x.Revision != nil {
-		revision = drawRevision(x.Revision)
-	}
-	label, holder := "holder now", x.Holder
+	holder := x.Holder
 	if brief.RollingBack(x) {
 		back := x.Steps[len(x.Steps)-1]
-		label, holder = "holder", back.Authority+" from "+instant(back.At)+" ("+x.Holder+" until then)"
+		holder = back.Authority + " from " + instant(back.At) + " (" + x.Holder + " until then)"
 	}
-	p.pairs("cutover", cell{x.Cutover, bold}, "order", x.Order, "phase", phaseOf(x), "numbers", count(x.Count, "number"),
+	p.pairs("cutover", cell{x.Cutover, bold}, "order", x.Order, "phase", phaseOf(x), "numbers", x.Count,
 		"purpose", x.Purpose, "mode", x.Mode, "window", instant(x.Open)+" to "+instant(x.Close), "flip", at,
-		label, cell{holder, bold}, "plan", "edit "+drawCount(x.Plan)+", by "+orElse(x.Author, "nobody"), "revision", revision)
+		"routed to", cell{holder, bold}, "plan", "version "+drawCount(x.Plan)+", by "+orElse(x.Author, "unknown"))
 	for _, s := range x.Steps {
-		p.line("  from %s  %s", p.in(plain, instant(s.At)), p.in(bold, s.Authority))
+		p.line("  calls go to %s starting %s", p.in(bold, s.Authority), p.in(plain, instant(s.At)))
 	}
 	if w := x.Pending; w != nil {
-		p.line("%s", p.in(wary, "pending "+drawRevision(&w.RevisionRef)+" by "+w.Proposer+", until "+instant(w.Deadline)+", waits for "+strings.Join(w.Waiting, " ")))
+		p.line("%s", p.in(wary, "a change by "+w.Proposer+" is pending until "+instant(w.Deadline)+", waiting for "+strings.Join(w.Waiting, " ")))
 	}
 	if h := x.Held; h != nil {
 		p.line("%s", p.in(wary, strings.TrimSuffix("held by "+h.By+" since "+instant(h.Since)+": "+h.Reason, ": ")))
@@ -164,10 +160,10 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	}
 	for _, a := range x.Approvals {
 		if a.Void != "" {
-			p.line("%s", p.in(faint, a.Action+" approved by "+a.By+" at "+instant(a.At)+", void: "+a.Void))
+			p.line("%s", p.in(faint, approvalOf(a.Action)+" by "+a.By+" at "+instant(a.At)+", no longer valid: "+a.Void))
 			continue
 		}
-		p.line("%s", p.in(good, a.Action+" approved by "+a.By+" at "+instant(a.At)+", until "+instant(a.Expires)))
+		p.line("%s", p.in(good, approvalOf(a.Action)+" by "+a.By+" at "+instant(a.At)+", valid until "+instant(a.Expires)))
 	}
 	if x.Rehearsed != nil {
 		p.line("rehearsed at %s", p.in(plain, instant(*x.Rehearsed)))
@@ -183,10 +179,18 @@ func drawFacts(p *paper, x *admin.Cutover) {
 	}
 }
 
+// approvalOf names the approval of an action.
+func approvalOf(action string) string {
+	if action == "arm" {
+		return "approved"
+	}
+	return action + " approved"
+}
+
 // firstCall says whether the new side has answered one.
 func firstCall(f *admin.FirstCall) cell {
 	if f.Failed != "" {
-		return cell{"no call answered on the new side yet; the first one failed (" + f.Failed + ")", bad}
+		return cell{"no call answered on the new side yet; the first call failed (" + f.Failed + ")", bad}
 	}
 	return cell{"first call answered on the new side", good}
 }

@@ -17,13 +17,13 @@ import (
 
 // globals are the flags of every command.
 type globals struct {
-	Edge   string        `env:"CUTOVERCTL_EDGE" placeholder:"EDGE" help:"Whom to ask: https://host:port, or a name of the configuration."`
-	As     string        `env:"CUTOVERCTL_AS" placeholder:"PROFILE" help:"Act as this profile of the configuration."`
-	Token  string        `env:"CUTOVERCTL_TOKEN" placeholder:"TOKEN" help:"Better in CUTOVERCTL_TOKEN or the configuration: a command line can be read by others."`
-	Config string        `env:"CUTOVERCTL_CONFIG" type:"path" placeholder:"FILE" help:"Which edges there are."`
-	JSON   bool          `help:"JSON, for programs."`
-	Color  string        `enum:"auto,always,never" default:"auto" placeholder:"WHEN" help:"auto (on a terminal, unless NO_COLOR is set), always, never."`
-	Within time.Duration `default:"30s" placeholder:"TIME" help:"How long to wait for an answer (${default})."`
+	Edge   string        `env:"CUTOVERCTL_EDGE" placeholder:"EDGE" help:"Edge to connect to: https://host:port, or an edge name from the configuration file."`
+	As     string        `env:"CUTOVERCTL_AS" placeholder:"PROFILE" help:"Use the token of this profile from the configuration file."`
+	Token  string        `env:"CUTOVERCTL_TOKEN" placeholder:"TOKEN" help:"API token. Prefer the environment variable or the configuration file, because other users can see command lines."`
+	Config string        `env:"CUTOVERCTL_CONFIG" type:"path" placeholder:"FILE" help:"Path to the configuration file."`
+	JSON   bool          `help:"Print JSON output."`
+	Color  string        `enum:"auto,always,never" default:"auto" placeholder:"WHEN" help:"Colorize output: auto, always or never. auto uses color on a terminal unless NO_COLOR is set."`
+	Within time.Duration `default:"30s" placeholder:"TIME" help:"Request timeout (default: ${default})."`
 }
 
 // desk is what a command works at: the edges it may ask, and the paper it
@@ -126,7 +126,7 @@ func (d *desk) sure(yes bool, question string) error {
 		return nil
 	}
 	if !d.interactive() {
-		return badUsage{fmt.Errorf("%s Nobody is here to answer; add --yes to mean it", question)}
+		return badUsage{fmt.Errorf("%s Confirmation is required, but standard input is not a terminal; add --yes", question)}
 	}
 	fmt.Fprintf(d.Err, "%s [y/N] ", question)
 	if d.answers == nil {
@@ -140,6 +140,6 @@ func (d *desk) sure(yes bool, question string) error {
 	case "y", "yes":
 		return nil
 	}
-	fmt.Fprintln(d.Err, "nothing was done")
+	fmt.Fprintln(d.Err, "Aborted. Nothing was changed.")
 	return silent(exitFailed)
 }

@@ -11,10 +11,10 @@ import (
 
 // edgesCmd groups what concerns the fleet.
 type edgesCmd struct {
-	List       edgesListCmd  `cmd:"" default:"withargs" help:"Every edge of the fleet, by its last heartbeat."`
-	Each       edgesEachCmd  `cmd:"" help:"Ask every edge of the configuration by itself."`
-	DeclareOff declareOffCmd `cmd:"" help:"Declare that an edge is stopped for good."`
-	Replace    replaceCmd    `cmd:"" help:"Let an edge that has lost its data folder take its own place again."`
+	List       edgesListCmd  `cmd:"" default:"withargs" help:"List all edges in the fleet, as of their last heartbeat."`
+	Each       edgesEachCmd  `cmd:"" help:"Query each configured edge directly."`
+	DeclareOff declareOffCmd `cmd:"" help:"Remove a permanently stopped edge from the fleet."`
+	Replace    replaceCmd    `cmd:"" help:"Re-register an edge that lost its data directory."`
 }
 
 type edgesListCmd struct{ listFlags }
@@ -55,7 +55,7 @@ func drawFleet(p *paper, all []admin.FleetEdge, now time.Time) {
 		}
 		rows = append(rows, []any{e.Edge, standing(&e), seen(e.Heartbeat, now), seconds(e.ClockError), seconds(e.TableAge), revision, acknowledged(&e), e.Dialogs, perSecond(&e)})
 	}
-	p.table([]string{"EDGE", "STATE", "SEEN", "CLOCK ERROR", "TABLE AGE", "REVISION", "PENDING", "DIALOGS", "LEGACY/SPEAKOPS/REFUSED PER S"}, rows)
+	p.table([]string{"EDGE", "STATE", "LAST SEEN", "CLOCK ERROR", "TABLE AGE", "REVISION", "PENDING", "DIALOGS", "CPS (LEGACY/SPEAKOPS/REFUSED)"}, rows)
 }
 
 func standing(e *admin.FleetEdge) cell {
@@ -63,7 +63,7 @@ func standing(e *admin.FleetEdge) cell {
 	case e.Off:
 		return cell{"declared off", faint}
 	case !e.Member:
-		return cell{"no member", wary}
+		return cell{"not a member", wary}
 	case !e.Ready:
 		return cell{"not ready: " + e.Because, bad}
 	}
@@ -92,7 +92,7 @@ func acknowledged(e *admin.FleetEdge) cell {
 	case *e.Acked:
 		return cell{"acknowledged", good}
 	}
-	return cell{"waits", wary}
+	return cell{"waiting", wary}
 }
 
 func perSecond(e *admin.FleetEdge) string {
@@ -100,10 +100,10 @@ func perSecond(e *admin.FleetEdge) string {
 }
 
 type declareOffCmd struct {
-	Edge    string `arg:"" placeholder:"EDGE" help:"As edges shows it."`
-	Reason  string `required:"" placeholder:"REASON" help:"For the journal."`
-	Stopped moment `placeholder:"TIME" help:"It takes no calls since then: RFC 3339, or so long ago (-10m)."`
-	Yes     bool   `short:"y" help:"Do not ask. It is asked twice."`
+	Edge    string `arg:"" placeholder:"EDGE" help:"Edge name, as shown by cutoverctl edges."`
+	Reason  string `required:"" placeholder:"REASON" help:"Reason to record in the journal."`
+	Stopped moment `placeholder:"TIME" help:"Time when the edge stopped taking calls: an RFC 3339 timestamp, or an offset such as -10m."`
+	Yes     bool   `short:"y" help:"Skip both confirmation prompts."`
 }
 
 // Run asks twice: a running edge that is declared off goes on carrying calls by
@@ -125,14 +125,14 @@ func (c *declareOffCmd) Run(ctx context.Context, d *desk) error {
 		}
 		drawFleet(d.paper(d.Err, all), all, now)
 	}
-	if err := d.sure(c.Yes, "Is "+c.Edge+" really stopped, or its address withdrawn?"); err != nil {
+	if err := d.sure(c.Yes, "Have you verified that "+c.Edge+" is stopped or no longer reachable by carriers?"); err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "This is never taken back. Declare "+c.Edge+" off?"); err != nil {
+	if err := d.sure(c.Yes, "This cannot be undone. Declare "+c.Edge+" off?"); err != nil {
 		return err
 	}
 	if err := edge.DeclareOff(ctx, c.Edge, admin.DeclaringOff{Reason: c.Reason, Stopped: stopped, Confirm: c.Edge}); err != nil {
 		return err
 	}
-	return d.show(admin.DeclaredOff{Edge: c.Edge, Off: true}, func(p *paper) { p.line("%s is declared off", p.in(plain, c.Edge)) })
+	return d.show(admin.DeclaredOff{Edge: c.Edge, Off: true}, func(p *paper) { p.line("Declared %s off.", p.in(plain, c.Edge)) })
 }

@@ -82,7 +82,7 @@ func drawEdges(p *paper, all []oneEdge) {
 	for _, one := range all {
 		s := one.Status
 		if s == nil {
-			rows = append(rows, []any{one.Name, cell{"no answer", bad}, "", "", "", "", one.URL})
+			rows = append(rows, []any{one.Name, cell{"unreachable", bad}, "", "", "", "", one.URL})
 			continue
 		}
 		rows = append(rows, []any{s.Edge, darkened(stateOf(one.Ready, s.Draining, one.degraded), s.Calls), s.Dialogs, s.Numbers, seconds(s.TableAge), seconds(s.ClockError), one.URL})

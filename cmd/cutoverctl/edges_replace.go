@@ -12,9 +12,9 @@ import (
 )
 
 type replaceCmd struct {
-	Edge   string `arg:"" placeholder:"EDGE" help:"Its name, such as edge-2."`
-	Reason string `default:"its data folder is lost" placeholder:"REASON" help:"For the journal (${default})."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	Edge   string `arg:"" placeholder:"EDGE" help:"Edge name, such as edge-2."`
+	Reason string `default:"data directory lost" placeholder:"REASON" help:"Reason to record in the journal (default: ${default})."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run declares off the identity that was lost with the data folder, once another edge of
@@ -28,9 +28,9 @@ func (c *replaceCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	question := fmt.Sprintf("%s takes its place again. Its old data folder must be lost or never be used again, and nothing else may run as %s. Is that so?", c.Edge, c.Edge)
+	question := fmt.Sprintf("Re-register %s? Its old data directory must never be used again, and no other process may run as %s.", c.Edge, c.Edge)
 	if last {
-		question = fmt.Sprintf("%s goes on alone. Its old data folder must be lost or never be used again, and so must those of all other edges this store has had. Is that so?", c.Edge)
+		question = fmt.Sprintf("Re-register %s as the only edge? Its old data directory, and those of all other edges that used this Redis, must never be used again.", c.Edge)
 	}
 	if err := d.sure(c.Yes, question); err != nil {
 		return err
@@ -46,7 +46,7 @@ func (c *replaceCmd) Run(ctx context.Context, d *desk) error {
 	if err := c.joins(ctx, edge); err != nil {
 		return err
 	}
-	return d.show(admin.DeclaredOff{Edge: old, Off: true}, func(p *paper) { p.line("%s takes calls again", p.in(plain, c.Edge)) })
+	return d.show(admin.DeclaredOff{Edge: old, Off: true}, func(p *paper) { p.line("%s is taking calls again.", p.in(plain, c.Edge)) })
 }
 
 // silent is lost once the last heartbeat of the lost identity is old: an edge is started
@@ -79,7 +79,7 @@ type stillRuns struct {
 }
 
 func (e stillRuns) Error() string {
-	return fmt.Sprintf("%s runs with the data folder that the fleet counts on; if another one has that edge.id too, give it its own", e.name)
+	return fmt.Sprintf("%s is still running with its registered data directory; if a second edge has the same edge.id, give that edge a unique ID", e.name)
 }
 
 // lost is the identity that was lost. last says that the fleet has no other live member.
@@ -104,9 +104,9 @@ func (c *replaceCmd) lost(all []admin.FleetEdge, now time.Time) (old string, las
 	}
 	switch {
 	case old == "":
-		return "", false, fmt.Errorf("the fleet counts on no %s that could be replaced; cutoverctl edges lists them", c.Edge)
+		return "", false, fmt.Errorf("cannot replace %s: it is not a member of the fleet; list the members with cutoverctl edges", c.Edge)
 	case !waits:
-		return "", false, fmt.Errorf("no new %s has shown itself; start it with its new data folder first", c.Edge)
+		return "", false, fmt.Errorf("no replacement for %s is running; start the edge with its new data directory first", c.Edge)
 	}
 	return old, last, nil
 }
@@ -130,5 +130,5 @@ func (c *replaceCmd) joins(ctx context.Context, edge *client.Client) error {
 		case <-time.After(200 * time.Millisecond):
 		}
 	}
-	return errors.New(c.Edge + " may take its place, and has not done so yet; cutoverctl edges says what it waits for")
+	return errors.New(c.Edge + " is allowed to rejoin but is not ready yet; run cutoverctl edges to see why")
 }

@@ -13,14 +13,14 @@ import (
 )
 
 type evidenceCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
-	Out     string `short:"o" type:"path" placeholder:"FILE" help:"Write the calls that still come by way of the old provider as CSV, for the desk of a carrier that is late; - is standard output."`
-	Network string `placeholder:"NETWORK" help:"Only calls of this network."`
+	Cutover string `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
+	Out     string `short:"o" type:"path" placeholder:"FILE" help:"Export calls that still arrive through the losing provider as CSV, to send to the originating carrier. Use - for standard output."`
+	Network string `placeholder:"NETWORK" help:"Show only calls from this originating network."`
 }
 
 // Help implements kong.HelpProvider.
 func (evidenceCmd) Help() string {
-	return "By which networks calls to the numbers of a cutover come, since when, and which of them still come by way of the old provider."
+	return "Lists the networks that originate calls to a cutover's numbers, when each was first and last seen, and which ones still route through the losing provider."
 }
 
 // Run implements the command.
@@ -55,7 +55,7 @@ func (c *evidenceCmd) Run(ctx context.Context, d *desk) error {
 
 func drawNetworks(p *paper, cutover string, all []admin.Network, from time.Time) {
 	if len(all) == 0 {
-		p.line("no call that tells by which network it came has come since it was armed; calls on trunks with trust.test_override are left out")
+		p.line("No calls with a known path have arrived since the cutover was armed. Calls on trunks with trust.test_override are not counted.")
 		return
 	}
 	var rows [][]any
@@ -65,12 +65,12 @@ func drawNetworks(p *paper, cutover string, all []admin.Network, from time.Time)
 		if brief.CallsLate(n, from) {
 			old, shade = old+1, wary
 		}
-		rows = append(rows, []any{orElse(n.Network, "(not said)"), cell{strings.ReplaceAll(n.Way, "_", " "), shade}, n.Trunk, n.Calls, instant(n.First), instant(n.Last)})
+		rows = append(rows, []any{orElse(n.Network, "(unknown)"), cell{strings.ReplaceAll(n.Way, "_", " "), shade}, n.Trunk, n.Calls, instant(n.First), instant(n.Last)})
 	}
-	p.table([]string{"NETWORK", "WAY", "TRUNK", "CALLS", "SINCE", "LAST"}, rows)
+	p.table([]string{"NETWORK", "PATH", "TRUNK", "CALLS", "FIRST SEEN", "LAST SEEN"}, rows)
 	if old > 0 {
 		p.line("")
-		p.line("for the desk of a carrier that is late: cutoverctl evidence %s --out late.csv", printable(cutover))
+		p.line("To export these calls for the originating carrier: cutoverctl evidence %s --out late.csv", printable(cutover))
 	}
 }
 
@@ -101,10 +101,10 @@ func (c *evidenceCmd) write(d *desk, all []admin.Network, from time.Time) error 
 		return err
 	}
 	if from.IsZero() {
-		fmt.Fprintf(d.Err, "%s: no calls, for the numbers have not changed hands: nobody is late\n", c.Out)
+		fmt.Fprintf(d.Err, "%s: no calls exported, because the numbers have not been ported\n", c.Out)
 		return nil
 	}
-	fmt.Fprintf(d.Err, "%s: %s that came by way of the old provider after the flip at %s\n", c.Out, count(calls, "call"), instant(from))
+	fmt.Fprintf(d.Err, "%s: exported %s that arrived through the losing provider after the flip at %s\n", c.Out, count(calls, "call"), instant(from))
 	return nil
 }
 

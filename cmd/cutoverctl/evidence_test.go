@@ -53,7 +53,7 @@ func TestEvidenceForACarrierThatIsLate(t *testing.T) {
 	if out, _ := evidence("c-7"); strings.Contains(out, "late") {
 		t.Errorf("a network is late before the flip:\n%s", out)
 	}
-	if _, errs := evidence("c-7", "--out", file); !strings.Contains(errs, "nobody is late") {
+	if _, errs := evidence("c-7", "--out", file); !strings.Contains(errs, "the numbers have not been ported") {
 		t.Error(errs)
 	}
 	if code, _, errs := call(t, "evidence", "c-8", "--edge", url, "--token", viewer); code == exitOK || !strings.Contains(errs, "there is no cutover c-8") {

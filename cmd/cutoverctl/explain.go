@@ -20,13 +20,13 @@ import (
 )
 
 type explainCmd struct {
-	Number string `arg:"" optional:"" placeholder:"NUMBER" help:"The called number, in E.164, or as callers of --trunk dial it."`
-	At     moment `placeholder:"TIME" help:"Another instant than now: RFC 3339, or in so long (+90m) or so long ago (-10s)."`
-	Trunk  string `placeholder:"TRUNK" help:"The trunk the call comes on."`
-	Caller string `placeholder:"NUMBER" help:"Who calls."`
-	Forced string `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"With a test override: legacy or speakops."`
-	PSAP   bool   `name:"psap" help:"An emergency call-back."`
-	File   string `type:"existingfile" placeholder:"FILE" help:"Many calls: decision records (.jsonl) as an edge writes them, or CSV whose first line names the columns (number, trunk, caller, at); one line for each, and whether what was recorded would be decided again."`
+	Number string `arg:"" optional:"" placeholder:"NUMBER" help:"Called number, in E.164 format or as dialed on --trunk."`
+	At     moment `placeholder:"TIME" help:"Evaluate the call at this time: an RFC 3339 timestamp, or an offset such as +90m or -10s (default: now)."`
+	Trunk  string `placeholder:"TRUNK" help:"Inbound trunk of the call."`
+	Caller string `placeholder:"NUMBER" help:"Calling number."`
+	Forced string `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Simulate a test override to legacy or speakops."`
+	PSAP   bool   `name:"psap" help:"Treat the call as an emergency (PSAP) callback."`
+	File   string `type:"existingfile" placeholder:"FILE" help:"Explain every call in a file: decision records (.jsonl), or CSV with a header row (number, trunk, caller, at). Reports calls that would now be routed differently than recorded."`
 }
 
 // Run asks the edge's own Decide, for one call or a file of them.
@@ -36,7 +36,7 @@ func (c *explainCmd) Run(ctx context.Context, d *desk) error {
 	case err != nil:
 		return badUsage{err}
 	case (c.Number == "") == (c.File == ""):
-		return badUsage{errors.New("explain wants a NUMBER, or --file with many")}
+		return badUsage{errors.New("specify either a NUMBER or --file")}
 	case c.File != "":
 		return c.many(ctx, d, at)
 	}
@@ -53,20 +53,20 @@ func (c *explainCmd) Run(ctx context.Context, d *desk) error {
 
 func drawExplanation(p *paper, x *admin.Explanation) {
 	p.line("%s  %s", p.in(bold, orElse(x.PublicNumber, "(no number)")), p.in(shadeOf(x.Kind), x.Decision))
-	p.line("%s", p.in(faint, fmt.Sprintf("on %s, at %s within %s", x.Edge, instant(x.At), seconds(x.ClockError))))
+	p.line("%s", p.in(faint, fmt.Sprintf("evaluated on %s at %s (clock error %s)", x.Edge, instant(x.At), seconds(x.ClockError))))
 	p.line("")
 	for _, s := range x.Steps {
 		p.line("  %-12s  %s", printable(s.Rule), p.in(plain, s.Says))
 	}
 	p.line("")
 	if x.Otherwise != "" {
-		p.line("Another answer takes %s.", p.in(plain, x.Otherwise))
+		p.line("Changing this result requires %s.", p.in(plain, x.Otherwise))
 	}
 	for _, t := range x.Turnings {
-		p.line("From %s on, by itself: %s", p.in(bold, instant(t.At)), p.in(plain, t.Decision))
+		p.line("At %s this changes automatically to: %s", p.in(bold, instant(t.At)), p.in(plain, t.Decision))
 	}
 	if len(x.Turnings) == 0 {
-		p.line("Nothing that is known now changes it as time goes on.")
+		p.line("No change is scheduled.")
 	}
 }
 
@@ -165,7 +165,7 @@ func drawExplained(p *paper, all []explained) {
 		case e.Same == nil || *e.Same:
 		case e.Since:
 			since++
-			row[4] = cell{"was " + e.Recorded + ", by another revision", plain}
+			row[4] = cell{"was " + e.Recorded + " (number changed since)", plain}
 		default:
 			other++
 			row[4] = cell{"was " + e.Recorded, wary}
@@ -174,10 +174,10 @@ func drawExplained(p *paper, all []explained) {
 	}
 	p.table([]string{"LINE", "NUMBER", "DECISION", "TRUNK", "RECORDED"}, rows)
 	if other > 0 {
-		p.line("%s", p.in(wary, fmt.Sprintf("%s of %d would be decided otherwise", count(other, "call"), len(all))))
+		p.line("%s", p.in(wary, fmt.Sprintf("%s of %d would be routed differently", count(other, "call"), len(all))))
 	}
 	if since > 0 {
-		p.line("%s of %d went elsewhere by what was known of their numbers then; cutoverctl replay FILE decides by that", count(since, "call"), len(all))
+		p.line("%s of %d would be routed differently because the number changed after the call; to use the data from that time, run cutoverctl replay FILE", count(since, "call"), len(all))
 	}
 }
 
@@ -217,7 +217,7 @@ func (c *explainCmd) read(ctx context.Context, d *desk, at time.Time) (calls []r
 	case err != nil:
 		return nil, err
 	case len(calls) == 0:
-		return nil, fmt.Errorf("%s: holds no calls", c.File)
+		return nil, fmt.Errorf("%s contains no calls", c.File)
 	}
 	return calls, nil
 }
@@ -226,7 +226,7 @@ func (c *explainCmd) read(ctx context.Context, d *desk, at time.Time) (calls []r
 func appendCall(all []recorded, call *recorded, name string) ([]recorded, error) {
 	switch {
 	case len(all) == maxCalls:
-		return nil, fmt.Errorf("%s: more than %d calls; split it", name, maxCalls)
+		return nil, fmt.Errorf("%s has more than %d calls; split it into smaller files", name, maxCalls)
 	case max(len(call.Number), len(call.Trunk), len(call.Caller)) > maxCallValue:
 		return nil, fmt.Errorf("%s:%d: a number, trunk or caller is longer than %d bytes; expected one call on each line", name, call.line, maxCallValue)
 	}
@@ -255,7 +255,7 @@ func readCallTable(f io.Reader, name string, warnings io.Writer) (all []recorded
 					return fmt.Errorf("%s:%d: at: %w", name, line, err)
 				}
 			case column != "":
-				return fmt.Errorf("%s: column %.40q is none of number, trunk, caller, at", name, names[i])
+				return fmt.Errorf("%s: unknown column %.40q; valid columns are number, trunk, caller and at", name, names[i])
 			case value != "":
 				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; name it number, trunk, caller or at", name, line, i+1, value)
 			}

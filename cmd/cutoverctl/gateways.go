@@ -25,7 +25,7 @@ func (c *gatewaysCmd) Run(ctx context.Context, d *desk) error {
 			why := strings.TrimSpace(g.Because + " " + g.Detail)
 			rows = append(rows, []any{g.Route, g.Gateway, life(g.State), g.Priority, g.Weight, since, strings.Join(g.Addresses, " "), why})
 		}
-		p.table([]string{"ROUTE", "GATEWAY", "STATE", "PRIO", "WEIGHT", "SINCE", "ADDRESSES", "BECAUSE"}, rows)
+		p.table([]string{"ROUTE", "GATEWAY", "STATE", "PRIORITY", "WEIGHT", "SINCE", "ADDRESSES", "REASON"}, rows)
 		p.nextPage(list.Paging)
 	})
 }
@@ -35,7 +35,7 @@ func life(state string) cell {
 	case "up":
 		return cell{state, good}
 	case "dark":
-		return cell{state, bad}
+		return cell{state + " (down)", bad}
 	}
 	return cell{state, wary}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 type historyCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
 }
 
 // Run shows the changes to a number's record, its orders, and what happened to them.
@@ -31,7 +31,7 @@ func (c *historyCmd) Run(ctx context.Context, d *desk) error {
 	return d.show(h, func(p *paper) {
 		drawChanges(p, h.Changes)
 		if len(h.Orders) == 0 {
-			p.line("no order has this number, or had it")
+			p.line("This number has never been on a port order.")
 			return
 		}
 		drawOrders(p, h.Orders)
@@ -49,6 +49,6 @@ func drawChanges(p *paper, changes []admin.RecordChange) {
 		c := &changes[i]
 		rows = append(rows, []any{instant(c.At.Truncate(time.Second)), c.Who, c.Via, c.Text})
 	}
-	p.table([]string{"STORE TIME", "WHO", "VIA", "CHANGE"}, rows)
+	p.table([]string{"TIME", "BY", "VIA", "CHANGE"}, rows)
 	p.line("")
 }

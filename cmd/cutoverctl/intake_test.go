@@ -93,15 +93,15 @@ func TestOrderBatches(t *testing.T) {
 		code         int
 		stored, says string
 	}{
-		{"plan --losing north --from " + good, "y\n", exitOK, "port-12025550100 port-12025550101", "Store 2 orders?"},
+		{"plan --losing north --from " + good, "y\n", exitOK, "port-12025550100 port-12025550101", "Save 2 orders?"},
 		{"plan --losing north --from " + good, "n\n", exitFailed, "", "will be created"},
 		{"plan --losing north --dry-run --from " + good, "y\n", exitOK, "", "will be created"},
 		{"plan --losing north --yes --from " + bad, "", exitFailed, "", "file:4: bad order"},
 		{"orders --customer acme", "", exitOK, "", "orders loa a"},
 		{"orders --due 2026-03-03", "", exitOK, "", "Tue 2026-03-03 20:00 CST"},
-		{"orders --customer acme --all --limit 1", "", exitOK, "", "2 items in all; next page: --after a"},
+		{"orders --customer acme --all --limit 1", "", exitOK, "", "2 items in total. Next page: --after a"},
 		{"orders submit a b a", "y\n", exitOK, "anna:a anna:b", `Record "submit" for 2 orders?`},
-		{"orders submit a b", "n\n", exitFailed, "", "nothing was done"},
+		{"orders submit a b", "n\n", exitFailed, "", "Nothing was changed"},
 		{"orders submit a x -y", "", exitFailed, "", "there is no order x"},
 		{"orders submit --all -y", "", exitFailed, "anna:a anna:b", "failed: the LOA is missing"},
 		{"orders account --customer ACME validated -y", "", exitOK, "anna:a anna:b", "recorded"},
@@ -109,8 +109,8 @@ func TestOrderBatches(t *testing.T) {
 		{"orders activated --due 2026-03-03 -y", "", exitOK, "anna:b", ""},
 		{"orders activated --due 2026-03-04 -y", "", exitFailed, "", "no open order matches"},
 		{"orders submit a --all", "", exitUsage, "", "not both"},
-		{"orders submit", "", exitUsage, "", "give order IDs"},
-		{"orders account a b", "", exitUsage, "", "give the state"},
+		{"orders submit", "", exitUsage, "", "specify order IDs"},
+		{"orders account a b", "", exitUsage, "", "specify the result"},
 	} {
 		code, out, errs := answering(t, c.answer, append(strings.Fields(c.line), "--edge", url, "--token", operator)...)
 		if stored := desk.take(); code != c.code || stored != c.stored || !strings.Contains(out+errs, c.says) || strings.Count(errs, "[y/N]") > 1 {

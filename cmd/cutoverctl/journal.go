@@ -9,15 +9,15 @@ import (
 
 // journalCmd groups what concerns the journal.
 type journalCmd struct {
-	Show   journalShowCmd   `cmd:"" default:"withargs" help:"Every step of every cutover, the oldest first."`
-	Verify journalVerifyCmd `cmd:"" help:"Check every hash. Exit code 1 when something is missing or was changed."`
-	Export journalExportCmd `cmd:"" help:"Write it down with the numbers it speaks of, for sipedge audit."`
+	Show   journalShowCmd   `cmd:"" default:"withargs" help:"List journal entries, oldest first."`
+	Verify journalVerifyCmd `cmd:"" help:"Verify the journal's hashes. Exits with code 1 if an entry is missing or was modified."`
+	Export journalExportCmd `cmd:"" help:"Export the journal and the numbers of all orders for sipedge audit."`
 }
 
 type journalShowCmd struct {
-	Cutover string `placeholder:"CUTOVER" help:"Only what concerns this one."`
-	After   string `placeholder:"ID" help:"Start after this entry; --after=-N shows the last N."`
-	Limit   int    `default:"1000" placeholder:"N" help:"At most so many entries; 0 is all (${default})."`
+	Cutover string `placeholder:"CUTOVER" help:"Show only entries for this cutover."`
+	After   string `placeholder:"ID" help:"Start after this entry ID. Use --after=-N to show the last N entries."`
+	Limit   int    `default:"1000" placeholder:"N" help:"Show at most N entries, or all if N is 0 (default: ${default})."`
 	filterFlag
 }
 
@@ -50,9 +50,9 @@ func (c *journalShowCmd) Run(ctx context.Context, d *desk) error {
 		for _, e := range out.Entries {
 			rows = append(rows, []any{e.ID, instant(e.At), cell{e.Kind, bold}, e.Cutover, e.Who, details(&e)})
 		}
-		p.table([]string{"ENTRY", "STORE TIME", "KIND", "CUTOVER", "WHO", "WHAT"}, rows)
+		p.table([]string{"ENTRY", "TIME", "KIND", "CUTOVER", "BY", "DETAILS"}, rows)
 		if out.Next != "" {
-			p.line("%s", p.in(faint, "there may be more: --after "+out.Next))
+			p.line("%s", p.in(faint, "More entries may follow. Next page: --after "+out.Next))
 		}
 	})
 }
@@ -87,19 +87,19 @@ func (c *journalVerifyCmd) Run(ctx context.Context, d *desk) error {
 	}
 	err = d.show(v, func(p *paper) {
 		p.line("%d entries from %s to %s, %s", v.Count, p.in(plain, v.First), p.in(plain, v.Head), count(v.Generations, "generation"))
-		p.line("head %s", p.in(faint, v.HeadHash))
+		p.line("head hash %s", p.in(faint, v.HeadHash))
 		for _, b := range v.Breaks {
 			p.line("%s", p.in(bad, "broken: "+b))
 		}
 		for _, l := range v.Lost {
-			p.line("%s", p.in(wary, "lost by a failover: "+l))
+			p.line("%s", p.in(wary, "lost in a Redis failover: "+l))
 		}
 		switch {
 		case len(v.Breaks) > 0:
 		case v.Whole:
-			p.line("%s", p.in(good, "whole: every entry has its hash and follows the one before"))
+			p.line("%s", p.in(good, "intact: all hashes are valid and no entries are missing"))
 		default:
-			p.line("%s", p.in(wary, "sound, but the oldest entries were trimmed: earlier ones are in the edges' own journals"))
+			p.line("%s", p.in(wary, "intact, but the oldest entries were trimmed from Redis; they remain in each edge's local journal"))
 		}
 	})
 	if err == nil && len(v.Breaks) > 0 {

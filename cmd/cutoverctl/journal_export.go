@@ -17,7 +17,7 @@ import (
 // journalExportCmd writes what `sipedge audit` reads, for who has no edge's
 // data_dir at hand.
 type journalExportCmd struct {
-	File string `arg:"" optional:"" type:"path" placeholder:"FILE" help:"Write there; to standard output when it is left out."`
+	File string `arg:"" optional:"" type:"path" placeholder:"FILE" help:"Output file (default: standard output)."`
 }
 
 // Run implements the command.
@@ -52,7 +52,7 @@ func (c *journalExportCmd) Run(ctx context.Context, d *desk) (err error) {
 		return err
 	}
 	if c.File != "" && !d.JSON {
-		fmt.Fprintf(d.Err, "%s: %d entries and %s of numbers; sipedge audit %s RECORDS... reads it\n", c.File, entries, count(lists, "list"), c.File)
+		fmt.Fprintf(d.Err, "%s: exported %d entries and %s. To audit them: sipedge audit %s RECORDS...\n", c.File, entries, count(lists, "number list"), c.File)
 	}
 	return nil
 }

@@ -13,10 +13,10 @@ import (
 )
 
 type ladderCmd struct {
-	Call   string `arg:"" optional:"" help:"The call's name, as cutoverctl calls shows it, or the beginning of it."`
-	Number string `short:"n" placeholder:"NUMBER" help:"In its place: the latest call of or to this number."`
-	Bodies bool   `short:"b" help:"With the text of every message. Needs an operator's token."`
-	Pcap   string `placeholder:"FILE" help:"Write its messages as a capture that Wireshark opens (- for standard output). Needs an operator's token."`
+	Call   string `arg:"" optional:"" help:"Call ID from cutoverctl calls, or a prefix of it."`
+	Number string `short:"n" placeholder:"NUMBER" help:"Show the most recent call to or from this number, instead of a call ID."`
+	Bodies bool   `short:"b" help:"Include the full text of each SIP message. Requires the operator role."`
+	Pcap   string `placeholder:"FILE" help:"Write the messages to a pcap file for Wireshark, or to standard output with -. Requires the operator role."`
 }
 
 // Run implements the command.
@@ -47,11 +47,11 @@ func (c *ladderCmd) Run(ctx context.Context, d *desk) error {
 // latest is the name of the latest call of a number.
 func (c *ladderCmd) latest(ctx context.Context, edge *client.Client) (string, error) {
 	if c.Number == "" {
-		return "", badUsage{errors.New("name a call, or a number with --number; cutoverctl calls lists them")}
+		return "", badUsage{errors.New("specify a call ID or --number; list calls with cutoverctl calls")}
 	}
 	list, err := edge.Calls(ctx, url.Values{"number": {c.Number}, "limit": {"1"}})
 	if err == nil && len(list.Calls) == 0 {
-		err = fmt.Errorf("no call of %s is kept on %s", c.Number, edge.Edge())
+		err = fmt.Errorf("no recent call to or from %s was found on %s", c.Number, edge.Edge())
 	}
 	if err != nil {
 		return "", err
@@ -69,6 +69,6 @@ func (c *ladderCmd) write(d *desk, l *ladder.Ladder) error {
 	if err := os.WriteFile(c.Pcap, b.Bytes(), 0o600); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(d.Err, "%d messages of call %s written to %s; wireshark %s, then Telephony, VoIP Calls\n", l.Messages, l.Call.Call, c.Pcap, c.Pcap)
+	_, err := fmt.Fprintf(d.Err, "Wrote %d messages of call %s to %s. To view them, run wireshark %s and choose Telephony > VoIP Calls.\n", l.Messages, l.Call.Call, c.Pcap, c.Pcap)
 	return err
 }

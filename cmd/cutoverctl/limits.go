@@ -9,7 +9,7 @@ import (
 )
 
 type limitsCmd struct {
-	Offenders int `default:"5" placeholder:"N" help:"Show so many of the unknown sources that send most, and of those that tried to call last."`
+	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest unknown sources and the N that most recently attempted a call (default: ${default})."`
 	listFlags
 }
 
@@ -40,20 +40,20 @@ func (c *limitsCmd) Run(ctx context.Context, d *desk) error {
 		for _, l := range all.Limits {
 			rows = append(rows, []any{l.Trunk, used(l.Up, l.ShareConcurrent), of(l.ShareConcurrent, l.Concurrent), rateOf(l), fmt.Sprint(l.OverConcurrent), fmt.Sprint(l.OverRate)})
 		}
-		p.table([]string{"TRUNK", "CALLS HERE", "SHARE", "CALLS/S HERE", "REFUSED: FULL", "TOO FAST"}, rows)
+		p.table([]string{"TRUNK", "ACTIVE CALLS", "SHARE", "CPS LIMIT", "OVER CALL LIMIT", "OVER CPS LIMIT"}, rows)
 		p.nextPage(all.Paging)
-		rows = [][]any{{"calls being set up", used(all.InFlight, all.MaxFlight)}, {"calls up", used(all.Dialogs, all.MaxDialogs)}, {"new calls shed", shed(all.Shed)}}
-		p.table([]string{"THE EDGE", ""}, rows)
+		rows = [][]any{{"calls being set up", used(all.InFlight, all.MaxFlight)}, {"active calls", used(all.Dialogs, all.MaxDialogs)}, {"new calls shed", shed(all.Shed)}}
+		p.table([]string{"EDGE LOAD", ""}, rows)
 		rows = nil
 		for _, o := range offenders {
 			rows = append(rows, []any{o.Source, fmt.Sprint(o.Count), fmt.Sprint(o.Scans), o.Last.UTC().Format("2006-01-02 15:04:05Z")})
 		}
 		if len(rows) > 0 {
-			p.table([]string{"UNKNOWN SOURCE", "MESSAGES", "SCANS", "LAST"}, rows)
+			p.table([]string{"UNKNOWN SOURCE", "MESSAGES", "SCANS", "LAST SEEN"}, rows)
 		}
 		callers := slices.DeleteFunc(slices.Clone(offenders), func(o admin.Offender) bool { return o.Trunk == "" })
 		if len(callers) > 0 {
-			p.line("%s", p.in(bold, "TRIED TO CALL: if one is a carrier of yours, add its line to trunks: in the configuration"))
+			p.line("%s", p.in(bold, "These unknown sources attempted calls. If one is your carrier, add its line under trunks in the edge configuration:"))
 		}
 		for _, o := range callers {
 			p.line("  %s", p.in(plain, o.Trunk))
@@ -83,7 +83,7 @@ func rateOf(l admin.Limit) string {
 }
 
 func shed(part float64) cell {
-	c := cell{fmt.Sprintf("%.0f %%", 100*part), plain}
+	c := cell{fmt.Sprintf("%.0f%%", 100*part), plain}
 	if part > 0 {
 		c.shade = bad
 	}

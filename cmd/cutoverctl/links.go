@@ -9,9 +9,9 @@ import (
 
 // linksCmd groups what concerns links by which people look at a cutover without a token.
 type linksCmd struct {
-	List     linksListCmd     `cmd:"" default:"withargs" help:"Those in force."`
-	Make     linksMakeCmd     `cmd:"" help:"Make one. It shows calls and countdown, no numbers, and nothing to press."`
-	Withdraw linksWithdrawCmd `cmd:"" help:"End one. Pages that are open by it close within seconds."`
+	List     linksListCmd     `cmd:"" default:"withargs" help:"List active links."`
+	Make     linksMakeCmd     `cmd:"" help:"Create a read-only link. The page shows call counts and the countdown, but no phone numbers."`
+	Withdraw linksWithdrawCmd `cmd:"" help:"Revoke a link. Pages opened with it close within seconds."`
 }
 
 type linksListCmd struct{ listFlags }
@@ -27,14 +27,14 @@ func (c *linksListCmd) Run(ctx context.Context, d *desk) error {
 		for _, l := range list.Links {
 			rows = append(rows, []any{l.ID, l.Cutover, l.By, instant(l.Until)})
 		}
-		p.table([]string{"LINK", "CUTOVER", "MADE BY", "UNTIL"}, rows)
+		p.table([]string{"LINK", "CUTOVER", "CREATED BY", "EXPIRES"}, rows)
 		p.nextPage(list.Paging)
 	})
 }
 
 type linksMakeCmd struct {
-	Cutover string `arg:"" placeholder:"CUTOVER"`
-	Hours   int    `default:"12" placeholder:"N" help:"How long it works, 1 to 12 (${default})."`
+	Cutover string `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
+	Hours   int    `default:"12" placeholder:"N" help:"Hours until the link expires, from 1 to 12 (default: ${default})."`
 }
 
 // Run implements the command.
@@ -49,12 +49,12 @@ func (c *linksMakeCmd) Run(ctx context.Context, d *desk) error {
 	}
 	return d.show(l, func(p *paper) {
 		p.line("%s", p.in(bold, strings.TrimSuffix(edge.Edge(), "/")+"/console/look/"+l.Secret))
-		p.line("It is shown once, and works until %s on every edge. To end it: cutoverctl links withdraw %s", p.in(plain, instant(l.Until)), p.in(plain, l.ID))
+		p.line("This link is shown only once. It works on every edge until %s. To revoke it: cutoverctl links withdraw %s", p.in(plain, instant(l.Until)), p.in(plain, l.ID))
 	})
 }
 
 type linksWithdrawCmd struct {
-	Link string `arg:"" placeholder:"LINK" help:"As links shows it."`
+	Link string `arg:"" placeholder:"LINK" help:"Link ID, as shown by cutoverctl links."`
 }
 
 // Run implements the command.
@@ -66,5 +66,5 @@ func (c *linksWithdrawCmd) Run(ctx context.Context, d *desk) error {
 	if err := edge.WithdrawLink(ctx, c.Link); err != nil {
 		return err
 	}
-	return d.show(admin.WithdrawnLink{ID: c.Link}, func(p *paper) { p.line("%s has ended", p.in(plain, c.Link)) })
+	return d.show(admin.WithdrawnLink{ID: c.Link}, func(p *paper) { p.line("Revoked link %s.", p.in(plain, c.Link)) })
 }

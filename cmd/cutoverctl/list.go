@@ -15,7 +15,7 @@ type filterFlag struct {
 type listFlags struct {
 	filterFlag
 	Limit uint   `placeholder:"N" help:"Show at most N items, sorted by ID."`
-	After string `placeholder:"CURSOR" help:"Continue after the previous page."`
+	After string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
 }
 
 // get fetches the selected part of the list at path into out.
@@ -31,6 +31,6 @@ func (f *listFlags) get(ctx context.Context, d *desk, path string, out any) erro
 // nextPage prints how to get the page after this one, if there is one.
 func (p *paper) nextPage(page admin.Paging) {
 	if page.Next != "" {
-		p.line("%s", p.in(faint, count(page.Total, "item")+" in all; next page: --after "+page.Next))
+		p.line("%s", p.in(faint, count(page.Total, "item")+" in total. Next page: --after "+page.Next))
 	}
 }

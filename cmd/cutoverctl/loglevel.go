@@ -7,7 +7,7 @@ import (
 )
 
 type logLevelCmd struct {
-	Level string `arg:"" optional:"" enum:"debug,info,warn,error," default:"" placeholder:"LEVEL" help:"debug, info, warn or error; without it, the level is shown."`
+	Level string `arg:"" optional:"" enum:"debug,info,warn,error," default:"" placeholder:"LEVEL" help:"New level: debug, info, warn or error. Omit it to show the current level."`
 }
 
 // Run implements the command.

@@ -15,18 +15,18 @@ import (
 const confirmAbove = 10
 
 type lookupCmd struct {
-	Numbers []string `arg:"" placeholder:"NUMBER" help:"Such as +12025550100, or \"+12025550110 - +12025550119\"; up to 10,000 numbers."`
-	Source  string   `placeholder:"NAME" help:"Query this one of lookups.sources (default: the first that answers)."`
-	Country string   `placeholder:"US" help:"Two-letter country of numbers without a country code."`
+	Numbers []string `arg:"" placeholder:"NUMBER" help:"Up to 10,000 numbers, such as +12025550100 or the range \"+12025550110 - +12025550119\"."`
+	Source  string   `placeholder:"NAME" help:"Query only this source from lookups.sources (default: the first that responds)."`
+	Country string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 	Write   bool     `help:"Update the descriptive fields of the number records. Never changes routing."`
-	DryRun  bool     `help:"Count the lookups without making them."`
-	Yes     bool     `help:"Do not ask before more than 10 lookups."`
+	DryRun  bool     `help:"Count the lookups without running them."`
+	Yes     bool     `help:"Skip the confirmation prompt for more than 10 lookups."`
 }
 
 // Help describes the cost and the exit code.
 func (*lookupCmd) Help() string {
-	return "Shows the LRN, network owner, reseller and last port date of each number beside its record. " +
-		"Lookups cost money, so this requires the role operator. Exit code 1: a lookup or a write failed."
+	return "Shows the LRN, network owner, reseller and last port date of each number, and compares them with its record. " +
+		"Lookups are billed, so this command requires the operator role. Exits with code 1 if a lookup or an update fails."
 }
 
 // lookupReport is the output of the command.
@@ -55,7 +55,7 @@ func (c *lookupCmd) Run(ctx context.Context, d *desk) error {
 	if estimate.Count > 1 {
 		drawLookupCost(d.paper(d.Err, nil), &estimate)
 	}
-	if err := d.sure(c.Yes || estimate.Count <= confirmAbove, fmt.Sprintf("Make %d lookups?", estimate.Count)); err != nil {
+	if err := d.sure(c.Yes || estimate.Count <= confirmAbove, fmt.Sprintf("Run %d lookups?", estimate.Count)); err != nil {
 		return err
 	}
 	report := lookupReport{Lookups: admin.Lookups{Count: estimate.Count, Budgets: estimate.Budgets, Numbers: []admin.NumberLookup{}}}
@@ -124,7 +124,7 @@ func drawLookups(p *paper, r *lookupReport, write bool) {
 			notes = append(notes, n.PublicNumber+": the LRN before the port was "+n.LRNBeforePort)
 		}
 		if n.Revision == 0 {
-			notes = append(notes, n.PublicNumber+": no record")
+			notes = append(notes, n.PublicNumber+": no number record")
 		}
 		for _, f := range n.Fields {
 			var result cell

@@ -10,9 +10,9 @@ import (
 )
 
 type numbersLostCmd struct {
-	Limit int    `default:"1000" placeholder:"N" help:"At most so many (${default}); all are counted."`
-	Rows  bool   `help:"JSON Lines with revisions, as sipedge numbers reapply reads them, for a fleet in which no edge may write."`
-	After string `placeholder:"CURSOR" help:"Continue after the previous page."`
+	Limit int    `default:"1000" placeholder:"N" help:"Show at most N records (default: ${default}). The total counts all of them."`
+	Rows  bool   `help:"Print JSON Lines for sipedge numbers reapply. Use this if no edge has redis.writer."`
+	After string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
 	filterFlag
 }
 
@@ -42,7 +42,7 @@ func (c *numbersLostCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table([]string{"NUMBER", "AUTHORITY", "STATE", "CUSTOMER", "WRITTEN"}, rows)
 		p.nextPage(page.Paging)
-		p.line("%s lost by Redis, served from memory; cutoverctl numbers reapply writes them again", count(page.Count, "record"))
+		p.line("%s missing from Redis and served from memory. To write missing records back: cutoverctl numbers reapply", count(page.Count, "record"))
 	})
 }
 
@@ -71,13 +71,13 @@ func (c *numbersLostCmd) rows(d *desk, all []admin.LostRecord) error {
 		}
 	}
 	if deleted > 0 {
-		fmt.Fprintf(d.Err, "%s left out: delete those numbers, or reapply by an edge with redis.writer\n", count(deleted, "deletion"))
+		fmt.Fprintf(d.Err, "%s omitted; delete those numbers manually, or run cutoverctl numbers reapply on an edge with redis.writer\n", count(deleted, "deletion"))
 	}
 	return nil
 }
 
 type numbersReapplyCmd struct {
-	Yes bool `short:"y" help:"Do not ask."`
+	Yes bool `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run has the edge write again what Redis has lost, until nothing is left.
@@ -91,7 +91,7 @@ func (c *numbersReapplyCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	if page.Count > 0 {
-		question := fmt.Sprintf("Write %s again, as this edge has been serving them? What Redis holds that is newer stays.", count(page.Count, "record"))
+		question := fmt.Sprintf("Write %s from this edge back to Redis? Newer records in Redis are kept.", count(page.Count, "record"))
 		if err := d.sure(c.Yes, question); err != nil {
 			return err
 		}
@@ -106,6 +106,6 @@ func (c *numbersReapplyCmd) Run(ctx context.Context, d *desk) error {
 			Absent: all.Absent + some.Absent, Overruled: all.Overruled + some.Overruled, More: some.More}
 	}
 	return d.show(all, func(p *paper) {
-		p.line("%d created, %d updated, %d deleted, %d overruled by newer records", all.Created, all.Updated, all.Deleted, all.Overruled)
+		p.line("%d created, %d updated, %d deleted, %d skipped because Redis has a newer record", all.Created, all.Updated, all.Deleted, all.Overruled)
 	})
 }

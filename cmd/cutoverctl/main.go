@@ -42,73 +42,80 @@ const (
 type commands struct {
 	globals
 
-	Status   statusCmd   `cmd:"" help:"One edge at a glance; with --watch, a live board of the fleet and a cutover."`
-	Edges    edgesCmd    `cmd:"" help:"The fleet: clock error, revision, age of the table; declare-off, replace."`
-	Trunks   trunksCmd   `cmd:"" help:"Who sends calls, and how much of the limits is used."`
-	Limits   limitsCmd   `cmd:"" help:"Who is close to a limit, what share of it is in force on this edge, and unknown sources."`
-	Gateways gatewaysCmd `cmd:"" help:"Where calls go, and who is alive."`
-	History  historyCmd  `cmd:"" help:"Show who changed a number, when and why, and its port orders."`
-	Explain  explainCmd  `cmd:"" help:"Where would this call go, why, and what would change the answer?"`
-	Numbers  numbersCmd  `cmd:"" help:"Look at number records, and edit them where the edge may."`
+	Status   statusCmd   `cmd:"" help:"Show the status of an edge or a cutover. Add --watch for a live dashboard."`
+	Edges    edgesCmd    `cmd:"" help:"List the edges in the fleet, declare one off, or replace one."`
+	Trunks   trunksCmd   `cmd:"" help:"List inbound trunks and their usage."`
+	Limits   limitsCmd   `cmd:"" help:"Show call limits, current usage and unknown sources on this edge."`
+	Gateways gatewaysCmd `cmd:"" help:"List outbound gateways and their health."`
+	History  historyCmd  `cmd:"" help:"Show a number's change history and port orders."`
+	Explain  explainCmd  `cmd:"" help:"Explain how a call would be routed and why."`
+	Numbers  numbersCmd  `cmd:"" help:"View and edit number records."`
 	Lookup   lookupCmd   `cmd:"" help:"Look up the LRN, carrier and last port of numbers."`
-	Override overrideCmd `cmd:"" help:"Set, list and end overrides of single numbers."`
-	LogLevel logLevelCmd `cmd:"" help:"Show or set what the edge's log tells."`
-	Calls    callsCmd    `cmd:"" help:"Calls of late: who, where to, why, and what became of them."`
-	Ladder   ladderCmd   `cmd:"" help:"What crossed the wire for one call, and what was decided in between."`
-	Testcall testcallCmd `cmd:"" help:"Place a call as a trunk would, and hear how it goes: decision, delays, both directions' sound."`
-	Reload   reloadCmd   `cmd:"" help:"Let the edge read its configuration again."`
+	Override overrideCmd `cmd:"" help:"Temporarily reroute or block calls to a number."`
+	LogLevel logLevelCmd `cmd:"" help:"Show or set the edge's log level."`
+	Calls    callsCmd    `cmd:"" help:"List recent calls with their routing and outcome."`
+	Ladder   ladderCmd   `cmd:"" help:"Show the SIP ladder diagram and routing decisions for a call."`
+	Testcall testcallCmd `cmd:"" help:"Place a test call and report its routing, timing and audio quality."`
+	Reload   reloadCmd   `cmd:"" help:"Reload the edge's configuration."`
 
-	Portable   portableCmd   `cmd:"" group:"Cutovers" help:"Ask the carriers whether numbers can be taken over, before there is an order."`
+	Portable   portableCmd   `cmd:"" group:"Cutovers" help:"Check with carriers whether numbers are portable."`
 	Carriers   carriersCmd   `cmd:"" group:"Cutovers" help:"Verify the configured carrier accounts."`
-	Customers  customersCmd  `cmd:"" group:"Cutovers" help:"Manage the customer records that port-out requests are compared with."`
-	Port       portCmd       `cmd:"" group:"Cutovers" help:"Plan one port or a spreadsheet of them, rehearse, and request approval."`
-	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Submit a port order, its cutover or both, and lint them."`
-	Orders     ordersCmd     `cmd:"" group:"Cutovers" help:"Port orders, and what the world says of them."`
-	Cutovers   cutoversCmd   `cmd:"" group:"Cutovers" help:"Every cutover, or one in full; delete."`
-	Replay     replayCmd     `cmd:"" group:"Cutovers" help:"Which calls of last week a plan, or another configuration, would send elsewhere."`
-	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"By which networks calls come, and which still take the old way."`
-	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"List what must be fixed before a cutover is armed."`
+	Customers  customersCmd  `cmd:"" group:"Cutovers" help:"Manage the customer records used to validate port-out requests."`
+	Port       portCmd       `cmd:"" group:"Cutovers" help:"Port numbers in one step: plan, rehearse and request approval."`
+	Plan       planCmd       `cmd:"" group:"Cutovers" help:"Create or update a port order and its cutover, and lint them."`
+	Orders     ordersCmd     `cmd:"" group:"Cutovers" help:"List port orders and record their progress."`
+	Cutovers   cutoversCmd   `cmd:"" group:"Cutovers" help:"List, show or delete cutovers."`
+	Replay     replayCmd     `cmd:"" group:"Cutovers" help:"Replay recorded calls to preview the effect of a plan or configuration change."`
+	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"Show which networks still route calls through the losing provider."`
+	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"Check a cutover for errors and warnings that block arming."`
 	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
 	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
-	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, and request the approval that arms them."`
+	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, then request approval to arm them."`
 	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve cutovers planned by another operator. If approval was requested, this also arms them."`
-	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers, so that they flip as planned."`
+	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers so that they flip as planned."`
 	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Move armed cutovers to another time within their window."`
-	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Give cutovers a new time and window, and request their approval again."`
+	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Set a new time and window for cutovers, and request approval again."`
 	Hold       holdCmd       `cmd:"" group:"Cutovers" help:"Postpone the flips of armed cutovers. Approvals stay valid."`
-	Resume     resumeCmd     `cmd:"" group:"Cutovers" help:"Resume held cutovers; by default all of them."`
+	Resume     resumeCmd     `cmd:"" group:"Cutovers" help:"Resume held cutovers (default: all of them)."`
 	Cancel     cancelCmd     `cmd:"" group:"Cutovers" help:"Cancel armed cutovers."`
-	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Have the carrier activate the numbers; the cutover flips when it has."`
+	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Ask the carrier to activate a cutover's numbers. The cutover flips on activation."`
 	Flip       flipCmd       `cmd:"" group:"Cutovers" help:"Flip armed cutovers now."`
-	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Return calls to the old side. Requires an approval."`
-	Store      storeCmd      `cmd:"" group:"Cutovers" help:"The shared chain of revisions: status, init."`
-	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"Every step of every cutover; verify."`
-	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Write a note about a cutover into the journal, or read them."`
-	Links      linksCmd      `cmd:"" group:"Cutovers" help:"Links by which people look at one cutover without a token."`
-	Backup     backupCmd     `cmd:"" group:"Cutovers" help:"Write numbers, orders, cutovers and the journal to one file."`
-	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Bring back from a backup what Redis and the edges have lost."`
+	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Route calls back to the previous side. Requires approval."`
+	Store      storeCmd      `cmd:"" group:"Cutovers" help:"Show or initialize the cutover state in Redis."`
+	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"List, verify or export the audit journal."`
+	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Add a note to a cutover, or list its notes."`
+	Links      linksCmd      `cmd:"" group:"Cutovers" help:"Manage read-only links for viewing a cutover without a token."`
+	Backup     backupCmd     `cmd:"" group:"Cutovers" help:"Back up numbers, orders, cutovers and the journal to a file."`
+	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Restore data that Redis and the edges have lost from a backup."`
 
-	Manual     manualCmd                 `cmd:"" help:"Print a page of the manual, or list the pages."`
-	Completion kongcompletion.Completion `cmd:"" help:"Tab completion for bash, zsh and fish."`
-	Version    versionCmd                `cmd:"" help:"Print what this program was built from, and which backups it reads and writes."`
+	Manual     manualCmd                 `cmd:"" help:"Print, search or list manual pages."`
+	Completion kongcompletion.Completion `cmd:"" help:"Set up tab completion for bash, zsh or fish."`
+	Version    versionCmd                `cmd:"" help:"Print the version and supported backup formats."`
 }
 
 func newCommands() *commands { return &commands{Orders: ordersCmd{Plugins: eventPlugins()}} }
 
-const description = `Look after the edges that carry calls while their numbers change hands.
+const description = `Manage number ports, cutovers and call routing on sipedge edges.
 
-An edge is named by --edge or CUTOVERCTL_EDGE, as https://host:port or by its name in the configuration
-(--config, CUTOVERCTL_CONFIG, or cutoverctl.yaml in the user's configuration folder):
+Select an edge with --edge or CUTOVERCTL_EDGE, as https://host:port or by its name in the configuration file
+(--config, CUTOVERCTL_CONFIG, or cutoverctl.yaml in your user configuration directory):
 
   default: edge-1
   edges:
     - { name: edge-1, url: "https://10.0.0.1:8080", token: "file:edge-token", ca: admin-ca.crt }
     - { name: edge-2, url: "https://10.0.0.2:8080", token: "$${EDGE_TOKEN}" }
 
-Without any of them it is http://127.0.0.1:8080. The token may also come from CUTOVERCTL_TOKEN; "sipedge token" makes one.
+The default edge is http://127.0.0.1:8080. You can also set the token in CUTOVERCTL_TOKEN. Create a token with "sipedge token".
 
-Exit codes: 0 ok, 1 refused or failed, 2 bad command line or configuration, 3 an edge gives no answer,
-4 the token may not do this, 5 somebody else was faster or it is not the time, 6 a test call sounded otherwise.`
+Exit codes:
+
+  0  success
+  1  request rejected or operation failed
+  2  invalid command line or configuration
+  3  edge unreachable
+  4  authentication failed or permission denied
+  5  conflict or wrong state
+  6  test call failed an audio check`
 
 // streams are where a command reads and writes; tests put buffers here.
 type streams struct {

@@ -176,9 +176,9 @@ func TestExitCodes(t *testing.T) {
 		{"reload --token " + viewer, exitForbidden, "viv is viewer; this needs operator"},
 		{"status", exitForbidden, "send a token"},
 		{"status --token wrong", exitForbidden, "not known here"},
-		{"status --edge http://127.0.0.1:1", exitUnreachable, "connection refused; see whether the edge runs"},
+		{"status --edge http://127.0.0.1:1", exitUnreachable, "connection refused; check that the edge is running"},
 		{"status --edge ftp://x", exitUsage, "https://host:port"},
-		{"status --edge http://192.0.2.1:8080 --token x", exitUsage, "in the clear"},
+		{"status --edge http://192.0.2.1:8080 --token x", exitUsage, "over unencrypted HTTP"},
 		{"log-level loud", exitUsage, "log-level --help"},
 		{"statsu", exitUsage, "see cutoverctl --help"},
 		{"status --config /nonexistent/x.yaml", exitUsage, "no such file"},
@@ -192,7 +192,7 @@ func TestExitCodes(t *testing.T) {
 			t.Errorf("%s: %d %s%s, want %d", c.line, code, out, errs, c.code)
 		}
 	}
-	if code, out, _ := call(t, "--help"); code != exitOK || !strings.Contains(out, "3 an edge gives no answer") || !strings.Contains(out, "${EDGE_TOKEN}") {
+	if code, out, _ := call(t, "--help"); code != exitOK || !strings.Contains(out, "3  edge unreachable") || !strings.Contains(out, "${EDGE_TOKEN}") {
 		t.Errorf("--help: %d\n%s", code, out)
 	}
 }
@@ -222,11 +222,11 @@ func TestEdgesOfTheConfiguration(t *testing.T) {
 		t.Errorf("an edge by name: %d", code)
 	}
 	for text, says := range map[string]string{
-		"edges: [ { name: one, url: x, token: " + viewer + " } ]": "others can read this file",
+		"edges: [ { name: one, url: x, token: " + viewer + " } ]": "readable by other users",
 		"edge: []":                 "unknown key edge",
-		"default: none":            "none is no edge",
-		"edges: [ { name: one } ]": "a name and a url",
-		"edges: [ { name: a, url: x }, { name: a, url: y } ]": "there twice",
+		"default: none":            "none is not listed under edges",
+		"edges: [ { name: one } ]": "name and url are required",
+		"edges: [ { name: a, url: x }, { name: a, url: y } ]": "duplicate name",
 	} {
 		write(0o644, text)
 		if code, _, errs := call(t, "edges", "each", "--config", file); code != exitUsage || !strings.Contains(errs, says) {
@@ -314,10 +314,10 @@ func TestExplain(t *testing.T) {
 {"kind":"decision","dialled":"1","trunk":"qa","routing_authority":"none","because":"not_a_number"}
 `)))
 	golden(t, "explain-csv", explain(exitOK, "", "--trunk", "qa", "--file", file("calls.csv", "number,at\n+12025550143,\n+12025550144,2026-03-01T11:00:00Z\n")))
-	explain(exitUsage, "wants a NUMBER")
-	explain(exitUsage, "no instant", "+12025550143", "--at", "tomorrow")
-	explain(exitUsage, "--json is no time", "+12025550143", "--at", "--json")
-	explain(exitUsage, "a time is missing", "+12025550143", "--at")
+	explain(exitUsage, "specify either a NUMBER")
+	explain(exitUsage, "invalid time", "+12025550143", "--at", "tomorrow")
+	explain(exitUsage, "expected a time, got --json", "+12025550143", "--at", "--json")
+	explain(exitUsage, "expected a time, such as", "+12025550143", "--at")
 	for _, span := range []time.Duration{-time.Hour, time.Hour} {
 		text := fmt.Sprintf("%+dm", int(span.Minutes()))
 		explain(exitOK, "", "+12025550143", "--at", text)

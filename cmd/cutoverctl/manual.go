@@ -7,7 +7,7 @@ import (
 )
 
 type manualCmd struct {
-	Page []string `arg:"" optional:"" help:"A page, or words to look for."`
+	Page []string `arg:"" optional:"" help:"Page name or search terms."`
 }
 
 func (c *manualCmd) Run(s streams) error { return manual.Print(s.Out, strings.Join(c.Page, " ")) }

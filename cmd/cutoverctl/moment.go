@@ -19,11 +19,11 @@ type moment string
 func (m *moment) Decode(ctx *kong.DecodeContext) error {
 	t := ctx.Scan.Pop()
 	if t.IsEOL() {
-		return errors.New("a time is missing")
+		return errors.New("expected a time, such as 2026-03-01T10:00:00Z or -10m")
 	}
 	text := fmt.Sprint(t.Value)
 	if _, span := spanOf(text); !span && !t.IsValue() {
-		return fmt.Errorf("%s is no time", t)
+		return fmt.Errorf("expected a time, got %s", t)
 	}
 	*m = moment(text)
 	return nil
@@ -58,7 +58,7 @@ func (m moment) in(now time.Time) (time.Time, error) {
 	}
 	at, err := time.Parse(time.RFC3339Nano, string(m))
 	if err != nil {
-		return at, fmt.Errorf("%.40q is no instant; write 2026-03-01T10:00:00Z, +90m from now, or -10m for ten minutes ago", string(m))
+		return at, fmt.Errorf("invalid time %.40q; use a timestamp such as 2026-03-01T10:00:00Z, or an offset from now such as +90m or -10m", string(m))
 	}
 	return at, nil
 }

@@ -106,7 +106,7 @@ func TestClientCertificates(t *testing.T) {
 		code  int
 	}{
 		"a certificate and a token":  {fmt.Sprintf("cert: %s/anna.crt, key: %s/anna.key", dir, dir), viewer, "gateways", exitOK},
-		"no certificate":             {"", viewer, "gateways", exitUnreachable},
+		"no PEM certificate":         {"", viewer, "gateways", exitUnreachable},
 		"a certificate of another":   {fmt.Sprintf("cert: %s/mallory.crt, key: %s/mallory.key", foreign, foreign), viewer, "gateways", exitUnreachable},
 		"a certificate and no token": {fmt.Sprintf("cert: %s/anna.crt, key: %s/anna.key", dir, dir), "", "gateways", exitForbidden},
 		"a role that may not":        {fmt.Sprintf("cert: %s/anna.crt, key: %s/anna.key", dir, dir), viewer, "reload", exitForbidden},

@@ -12,8 +12,8 @@ import (
 )
 
 type notesCmd struct {
-	Cutover string   `arg:"" placeholder:"CUTOVER"`
-	Text    []string `arg:"" optional:"" placeholder:"TEXT" help:"A note to write; without it, those that people have written are shown."`
+	Cutover string   `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
+	Text    []string `arg:"" optional:"" placeholder:"TEXT" help:"Note to add. Omit it to list existing notes."`
 }
 
 // Run writes a note, or shows what was written.
@@ -71,8 +71,8 @@ func drawHappened(p *paper, entries []admin.JournalEntry) {
 		}
 	}
 	if len(rows) == 0 {
-		p.line("%s", p.in(faint, "nothing yet"))
+		p.line("%s", p.in(faint, "No entries yet."))
 		return
 	}
-	p.table([]string{"STORE TIME", "OF", "WHAT HAPPENED"}, rows)
+	p.table([]string{"TIME", "CUTOVER/ORDER", "EVENT"}, rows)
 }

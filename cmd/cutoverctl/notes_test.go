@@ -12,13 +12,13 @@ func TestNotesAreKeptWithTheirNames(t *testing.T) {
 	f := newFleet()
 	do := at(t, f)
 	do("viv", exitForbidden, "notes c-7 may I")
-	if out, _ := do("viv", exitOK, "notes c-7"); !strings.Contains(out, "nothing yet") {
+	if out, _ := do("viv", exitOK, "notes c-7"); !strings.Contains(out, "No entries yet") {
 		t.Error(out)
 	}
 	do("anna", exitOK, "notes c-7 the customer hears the new greeting")
 	f.note("arm", "anna")
 	out, _ := do("viv", exitOK, "notes c-7")
-	if !strings.Contains(out, "anna wrote: the customer hears the new greeting") || strings.Count(out, "\n") != 2 {
+	if !strings.Contains(out, "anna added a note: the customer hears the new greeting") || strings.Count(out, "\n") != 2 {
 		t.Error(out)
 	}
 	do("viv", exitFailed, "notes c-8")
@@ -43,10 +43,10 @@ func TestTheHistoryOfANumber(t *testing.T) {
 	f.note("cutover_rolled_back", "bo", "detail", `{"reason":"no sound"}`)
 	f.note("acked", "edge-1") // a step of the protocol
 	out, _ := do("viv", exitOK, "history +12025550100")
-	if !strings.Contains(out, "o-1007") || !strings.Contains(out, "bo rolled it back: no sound") || strings.Contains(out, "acked") {
+	if !strings.Contains(out, "o-1007") || !strings.Contains(out, "bo rolled back the cutover: no sound") || strings.Contains(out, "acked") {
 		t.Error(out)
 	}
-	if out, _ = do("viv", exitOK, "history +12025550199"); !strings.Contains(out, "no order has this number") {
+	if out, _ = do("viv", exitOK, "history +12025550199"); !strings.Contains(out, "never been on a port order") {
 		t.Error(out)
 	}
 	do("viv", exitFailed, "history 12")

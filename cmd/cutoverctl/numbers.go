@@ -14,22 +14,22 @@ import (
 
 // numbersCmd groups what is done to number records through an edge.
 type numbersCmd struct {
-	Get    numbersGetCmd    `cmd:"" help:"What is believed about numbers."`
-	List   numbersListCmd   `cmd:"" help:"The numbers of the edge's table, in order."`
-	Set    numbersSetCmd    `cmd:"" help:"Set fields of one number's record, or make one."`
-	Delete numbersDeleteCmd `cmd:"" help:"Delete a number's record."`
+	Get    numbersGetCmd    `cmd:"" help:"Show number records."`
+	List   numbersListCmd   `cmd:"" help:"List number records in numerical order."`
+	Set    numbersSetCmd    `cmd:"" help:"Create or update a number record."`
+	Delete numbersDeleteCmd `cmd:"" help:"Delete a number record."`
 
-	Requests numbersRequestsCmd `cmd:"" help:"List changes that wait for a second person."`
+	Requests numbersRequestsCmd `cmd:"" help:"List changes that are waiting for approval."`
 	Approve  numbersApproveCmd  `cmd:"" help:"Approve and apply a change requested by another operator."`
 	Withdraw numbersWithdrawCmd `cmd:"" help:"Withdraw or decline a requested change."`
 
-	Lost    numbersLostCmd    `cmd:"" help:"Records that Redis has lost, by a restart or a flush, and the edge still has."`
-	Reapply numbersReapplyCmd `cmd:"" help:"Write again what Redis has lost."`
+	Lost    numbersLostCmd    `cmd:"" help:"List records that Redis lost in a restart or flush but this edge still has."`
+	Reapply numbersReapplyCmd `cmd:"" help:"Write lost records back to Redis."`
 }
 
 type numbersGetCmd struct {
-	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"In E.164."`
-	Store   bool     `help:"What the store says, and not the edge's own table."`
+	Numbers []string `arg:"" name:"number" placeholder:"NUMBER" help:"One or more phone numbers in E.164 format."`
+	Store   bool     `help:"Read from Redis instead of the edge's cache."`
 }
 
 // Run shows each record; one that is not there ends with exit code 1.
@@ -81,13 +81,13 @@ func drawNumber(p *paper, r *admin.NumberRecord) {
 }
 
 type numbersListCmd struct {
-	Prefix    string `placeholder:"+1202" help:"Only numbers that begin so."`
-	State     string `placeholder:"STATE" help:"Only numbers in this porting_state."`
-	Authority string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Only numbers of legacy, speakops or none."`
-	Customer  string `placeholder:"CUSTOMER" help:"Only this customer's."`
-	Override  bool   `help:"Only numbers with an override."`
-	Limit     int    `default:"100" placeholder:"N" help:"At most so many; 0 is all (${default})."`
-	After     string `placeholder:"NUMBER" help:"Continue after the previous page."`
+	Prefix    string `placeholder:"+1202" help:"Show only numbers with this prefix."`
+	State     string `placeholder:"STATE" help:"Show only numbers in this porting_state."`
+	Authority string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Show only numbers with this routing_authority: legacy, speakops or none."`
+	Customer  string `placeholder:"CUSTOMER" help:"Show only this customer's numbers."`
+	Override  bool   `help:"Show only numbers with an override."`
+	Limit     int    `default:"100" placeholder:"N" help:"Show at most N numbers, or all if N is 0 (default: ${default})."`
+	After     string `placeholder:"NUMBER" help:"Show the next page, starting after this value."`
 }
 
 // Run asks page by page.
@@ -127,18 +127,18 @@ func (c *numbersListCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table([]string{"PUBLIC NUMBER", "AUTHORITY", "PORTING STATE", "OVERRIDE", "PROVIDER", "CUSTOMER"}, rows)
 		if out.Next != "" {
-			p.line("%s", p.in(faint, "there are more; --limit 0 shows all; next page: --after "+out.Next))
+			p.line("%s", p.in(faint, "More numbers match. Use --limit 0 to show all. Next page: --after "+out.Next))
 		}
 	})
 }
 
 type numbersSetCmd struct {
-	Number   string   `arg:"" placeholder:"NUMBER" help:"In E.164."`
-	Fields   []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Such as legacy_route=old; without a value the field is cleared. A new number needs routing_authority."`
-	Revision uint64   `placeholder:"N" help:"Only if the record is still at this revision."`
-	DryRun   bool     `xor:"dry" help:"Say what would be done, and do nothing."`
-	Reason   string   `help:"Why; it is kept in the history and the journal."`
-	Request  bool     `xor:"dry" help:"Request approval by a second person instead of writing."`
+	Number   string   `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
+	Fields   []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Fields to set, such as legacy_route=old. An empty value clears the field. A new number requires routing_authority."`
+	Revision uint64   `placeholder:"N" help:"Update the record only if it is still at this revision."`
+	DryRun   bool     `xor:"dry" help:"Show the result without making changes."`
+	Reason   string   `help:"Reason to record in the number's history and the journal."`
+	Request  bool     `xor:"dry" help:"Submit the change for approval instead of applying it."`
 }
 
 // Run implements the command.
@@ -147,7 +147,7 @@ func (c *numbersSetCmd) Run(ctx context.Context, d *desk) error {
 	for _, f := range c.Fields {
 		name, value, ok := strings.Cut(f, "=")
 		if _, twice := change.Fields[name]; !ok || twice {
-			return badUsage{fmt.Errorf("%.80q: write each field once, as FIELD=VALUE", f)}
+			return badUsage{fmt.Errorf("invalid or repeated field %.80q; specify each field once, as FIELD=VALUE", f)}
 		}
 		change.Fields[name] = value
 	}
@@ -168,7 +168,7 @@ func (c *numbersSetCmd) Run(ctx context.Context, d *desk) error {
 func drawOutcome(p *paper, o admin.NumberOutcome) {
 	end := ""
 	if o.DryRun {
-		end = "; this was a dry run, nothing was written"
+		end = " (dry run, nothing was changed)"
 	}
 	p.line("%s: %s%s", p.in(plain, o.PublicNumber), p.in(plain, o.Outcome), end)
 	if o.Warning != "" {
@@ -177,10 +177,10 @@ func drawOutcome(p *paper, o admin.NumberOutcome) {
 }
 
 type numbersDeleteCmd struct {
-	Number   string `arg:"" placeholder:"NUMBER" help:"In E.164."`
-	Revision uint64 `placeholder:"N" help:"Only if the record is still at this revision."`
-	Reason   string `help:"Why; it is kept in the history and the journal."`
-	Yes      bool   `short:"y" help:"Do not ask."`
+	Number   string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
+	Revision uint64 `placeholder:"N" help:"Delete the record only if it is still at this revision."`
+	Reason   string `help:"Reason to record in the number's history and the journal."`
+	Yes      bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run shows the record and asks, then deletes it as it was shown.
@@ -201,7 +201,7 @@ func (c *numbersDeleteCmd) Run(ctx context.Context, d *desk) error {
 	if !c.Yes {
 		drawNumber(d.paper(d.Err, r), &r)
 	}
-	if err := d.sure(c.Yes, "Delete this record? Calls to the number are refused then."); err != nil {
+	if err := d.sure(c.Yes, "Delete this record? Calls to the number will be rejected."); err != nil {
 		return err
 	}
 	if c.Revision == 0 {

@@ -18,7 +18,7 @@ func requestChange(ctx context.Context, d *desk, edge *client.Client, number str
 		return err
 	}
 	return d.show(r, func(p *paper) {
-		p.line("%s: requested, not in force yet; an approver applies it with: cutoverctl numbers approve %[1]s", p.in(plain, r.PublicNumber))
+		p.line("%s: change requested but not applied yet. An approver must run: cutoverctl numbers approve %[1]s", p.in(plain, r.PublicNumber))
 	})
 }
 
@@ -47,8 +47,8 @@ func (c *numbersRequestsCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type numbersApproveCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run shows the request, and approves exactly what was shown.
@@ -63,13 +63,13 @@ func (c *numbersApproveCmd) Run(ctx context.Context, d *desk) error {
 	}
 	i := slices.IndexFunc(list.Requests, func(r admin.NumberRequest) bool { return r.PublicNumber == input.Number(c.Number) })
 	if i < 0 {
-		return fmt.Errorf("no change of %s is waiting for approval; see cutoverctl numbers requests", c.Number)
+		return fmt.Errorf("no change to %s is waiting for approval; list pending changes with cutoverctl numbers requests", c.Number)
 	}
 	r := list.Requests[i]
 	if !c.Yes {
 		drawRequests(d.paper(d.Err, r), r)
 	}
-	if err := d.sure(c.Yes, "Approve this change? It is applied immediately."); err != nil {
+	if err := d.sure(c.Yes, "Approve this change? It takes effect immediately."); err != nil {
 		return err
 	}
 	o, err := edge.ApproveNumberChange(ctx, r.PublicNumber, r.ID)
@@ -80,7 +80,7 @@ func (c *numbersApproveCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type numbersWithdrawCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
 }
 
 // Run implements the command.

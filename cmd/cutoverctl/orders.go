@@ -17,23 +17,23 @@ import (
 // ordersCmd groups what is done to port orders.
 type ordersCmd struct {
 	List         ordersListCmd     `cmd:"" default:"withargs" help:"List port orders with their FOC date and next step."`
-	Show         ordersShowCmd     `cmd:"" help:"One port order; --json shows the whole document."`
+	Show         ordersShowCmd     `cmd:"" help:"Show a port order. Add --json for the full document."`
 	kong.Plugins                   // eventPlugins
-	Tell         ordersTellCmd     `cmd:"" help:"Tell an order an event in JSON, as the API takes it."`
-	Contact      ordersContactCmd  `cmd:"" help:"Whom messages about the order go to."`
-	Service      ordersServiceCmd  `cmd:"" help:"How far the 911 address, caller name, messaging, directory or call forwarding is."`
-	Comment      ordersCommentCmd  `cmd:"" help:"Write a comment into the order."`
-	Document     ordersDocumentCmd `cmd:"" help:"Keep a link to a document, with its hash."`
-	Link         ordersLinkCmd     `cmd:"" help:"Say how the order is found at its carrier, or which order it was split from."`
-	PortOut      ordersPortOutCmd  `cmd:"" help:"Write down that another carrier wants numbers, and until when that can be refused."`
-	Refuse       ordersRefuseCmd   `cmd:"" help:"Refuse to let the numbers of an order go."`
-	Release      ordersReleaseCmd  `cmd:"" help:"Let the numbers of an order go; takes a second person where arming does."`
-	Import       ordersImportCmd   `cmd:"" help:"Take a port order over from a carrier, with a cutover for its date; from then on it follows the carrier."`
-	Delete       ordersDeleteCmd   `cmd:"" help:"Delete an order that was planned by mistake, with its cutovers."`
+	Tell         ordersTellCmd     `cmd:"" help:"Record an order event in the API's JSON format."`
+	Contact      ordersContactCmd  `cmd:"" help:"Set the contact who receives customer notifications."`
+	Service      ordersServiceCmd  `cmd:"" help:"Record the status of E911, CNAM, messaging, directory listing or call forwarding."`
+	Comment      ordersCommentCmd  `cmd:"" help:"Add a comment to an order."`
+	Document     ordersDocumentCmd `cmd:"" help:"Attach a document to an order by URL and hash."`
+	Link         ordersLinkCmd     `cmd:"" help:"Link an order to its carrier order, or to the order it was split from."`
+	PortOut      ordersPortOutCmd  `cmd:"" help:"Record a port-out request and its response deadline."`
+	Refuse       ordersRefuseCmd   `cmd:"" help:"Reject a port-out request."`
+	Release      ordersReleaseCmd  `cmd:"" help:"Approve a port-out request. The two-person rule applies as it does for arming."`
+	Import       ordersImportCmd   `cmd:"" help:"Import a port order from a carrier, plan a cutover for its FOC date, and keep both in sync."`
+	Delete       ordersDeleteCmd   `cmd:"" help:"Delete an order that was created by mistake, along with its cutovers."`
 }
 
 type ordersDeleteCmd struct {
-	Order string `arg:"" placeholder:"ORDER"`
+	Order string `arg:"" placeholder:"ORDER" help:"Order ID."`
 	deleting
 }
 
@@ -53,7 +53,7 @@ func stateOfOrder(o *admin.Order) cell {
 }
 
 type ordersShowCmd struct {
-	Order string `arg:"" placeholder:"ORDER"`
+	Order string `arg:"" placeholder:"ORDER" help:"Order ID."`
 }
 
 // Run implements the command.
@@ -77,13 +77,13 @@ func drawOrder(p *paper, o *admin.Order) {
 	}
 	p.pairs(append([]any{"order", cell{o.Order, bold}, "kind", o.Kind, "numbers", count(o.Count, o.NumberType+" number") + ", " + o.Scope,
 		"losing_provider", o.LosingProvider, "gaining_provider", o.GainingProvider, "customer", o.CustomerAssignment,
-		"porting_state", stateOfOrder(o), "account", o.Validation, "loa", strings.TrimSuffix(o.LOA, ":"), "foc", o.FOC, "due", due,
-		"cutover", o.Cutover, "phase", shadedPhase(o.Phase), "revision", o.Revision}, slices.Concat(portOutPairs(o.PortOut), detailPairs(o))...)...)
+		"porting_state", stateOfOrder(o), "account validation", o.Validation, "LOA", strings.TrimSuffix(o.LOA, ":"), "FOC version", o.FOC, "FOC date", due,
+		"cutover", o.Cutover, "phase", shadedPhase(o.Phase)}, slices.Concat(portOutPairs(o.PortOut), detailPairs(o))...)...)
 	if r := o.PortOut; r != nil {
 		drawPortOut(p, r)
 	}
 	if c := o.CarrierOrder; c != nil {
-		p.line("at %s  %s  %s", c.Carrier, p.in(bold, orElse(c.Status, "(not fetched yet)")), p.in(faint, supportOf(c)))
+		p.line("status at %s  %s  %s", c.Carrier, p.in(bold, orElse(c.Status, "(not fetched yet)")), p.in(faint, supportOf(c)))
 		if b := c.Binding; b != nil && len(b.Connections) > 0 {
 			p.line("SIP connection: %s", printable(strings.Join(b.Connections, ", ")))
 		}
@@ -91,13 +91,13 @@ func drawOrder(p *paper, o *admin.Order) {
 			p.line("%s", p.in(wary, "no SIP connection for "+count(b.Unbound, "number")))
 		}
 		for _, id := range c.Others {
-			p.line("%s", p.in(wary, "another order of the same submission is not here: cutoverctl orders import "+c.Carrier+":"+id))
+			p.line("%s", p.in(wary, "A related order has not been imported. To import it: cutoverctl orders import "+c.Carrier+":"+id))
 		}
 		if len(c.UnknownFields) > 0 {
 			p.line("%s", p.in(wary, unknownFields(c)+"; check the order in the carrier's portal"))
 		}
 		if c.Problem != "" {
-			p.line("%s", p.in(wary, "cannot follow the carrier: "+c.Problem))
+			p.line("%s", p.in(wary, "cannot sync with the carrier: "+c.Problem))
 		}
 	}
 	for _, e := range o.Exceptions {
@@ -120,8 +120,8 @@ func supportOf(c *admin.CarrierOrder) string {
 }
 
 type ordersTellCmd struct {
-	Order string `arg:"" placeholder:"ORDER"`
-	Event string `arg:"" placeholder:"JSON" help:"Such as '{\"event\":\"foc_received\", ...}'; @FILE reads a file, - standard input."`
+	Order string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Event string `arg:"" placeholder:"JSON" help:"Event, such as '{\"event\":\"foc_received\", ...}'. Use @FILE to read a file, or - for standard input."`
 }
 
 // Run implements the command.
@@ -135,7 +135,7 @@ func (c *ordersTellCmd) Run(ctx context.Context, d *desk) error {
 	}
 	if err == nil {
 		if err = json.Unmarshal(text, new(any)); err != nil {
-			err = fmt.Errorf("the event is no JSON (%w); write '{\"event\":\"activation_seen\"}', or see cutoverctl orders --help for the events that are commands", err)
+			err = fmt.Errorf("the event is not valid JSON (%w); use the form '{\"event\":\"activation_seen\"}', or one of the commands in cutoverctl orders --help", err)
 		}
 	}
 	if err != nil {

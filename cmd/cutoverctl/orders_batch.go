@@ -94,7 +94,7 @@ func (b *eventBatch) run(ctx context.Context, d *desk, edge *client.Client) erro
 		p := d.paper(d.Err, orders)
 		drawOrders(p, orders)
 		if armed > 0 && slices.Contains([]string{"account", "foc", "reject", "jeopardy", "conflict", "cancel"}, b.name) {
-			p.line("%s", p.in(wary, "this can cancel "+count(armed, "armed cutover")))
+			p.line("%s", p.in(wary, "This may cancel "+count(armed, "armed cutover")))
 		}
 	}
 	if err := d.sure(b.yes, fmt.Sprintf("Record %q for %s?", b.name, count(len(orders), "order"))); err != nil {

@@ -24,9 +24,9 @@ func (d *desk) adds(ctx context.Context, id string, more order.Details) error {
 }
 
 type ordersContactCmd struct {
-	Order   string `arg:"" placeholder:"ORDER"`
-	Address string `arg:"" optional:"" placeholder:"ADDRESS" help:"An e-mail address or telephone number, as the receiver of messages wants it; without it nobody is told any more."`
-	Name    string `placeholder:"NAME" help:"By which the customer is addressed."`
+	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Address string `arg:"" optional:"" placeholder:"ADDRESS" help:"Email address or phone number for notifications. Omit it to stop notifications."`
+	Name    string `placeholder:"NAME" help:"Name to use when addressing the customer."`
 }
 
 // Run implements the command.
@@ -35,8 +35,8 @@ func (c *ordersContactCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type ordersCommentCmd struct {
-	Order string   `arg:"" placeholder:"ORDER"`
-	Text  []string `arg:"" placeholder:"TEXT"`
+	Order string   `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Text  []string `arg:"" placeholder:"TEXT" help:"Comment text."`
 }
 
 // Run implements the command.
@@ -45,11 +45,11 @@ func (c *ordersCommentCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type ordersDocumentCmd struct {
-	Order  string `arg:"" placeholder:"ORDER"`
-	Name   string `arg:"" placeholder:"NAME" help:"loa is the letter of authorisation, which the customer is asked to sign there."`
-	URL    string `arg:"" placeholder:"URL" help:"Where it lies; the document itself stays there."`
-	SHA256 string `name:"sha256" xor:"hash" placeholder:"DIGITS" help:"Hash of its content, as sha256sum prints it."`
-	File   string `xor:"hash" type:"existingfile" placeholder:"FILE" help:"The document on this machine, to take the hash of."`
+	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Name   string `arg:"" placeholder:"NAME" help:"Document name. Use loa for the LOA; the customer is asked to sign it at the URL."`
+	URL    string `arg:"" placeholder:"URL" help:"URL of the document. Only the link is stored."`
+	SHA256 string `name:"sha256" xor:"hash" placeholder:"DIGITS" help:"SHA-256 hash of the document, as printed by sha256sum."`
+	File   string `xor:"hash" type:"existingfile" placeholder:"FILE" help:"Compute the hash from this local copy of the document."`
 }
 
 // Run implements the command.
@@ -71,15 +71,15 @@ func (c *ordersDocumentCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type ordersServiceCmd struct {
-	Order   string `arg:"" placeholder:"ORDER"`
-	Service string `arg:"" enum:"e911,cnam,messaging,directory,forwarding" placeholder:"SERVICE" help:"e911, cnam, messaging, directory or forwarding."`
-	State   string `arg:"" enum:"open,ordered,confirmed,done,failed,not_needed,waived" placeholder:"STATE" help:"open, ordered, confirmed (or done, as in an order file), failed, not_needed or waived."`
-	Detail  string `placeholder:"TEXT" help:"What came of it; needed to waive."`
+	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Service string `arg:"" enum:"e911,cnam,messaging,directory,forwarding" placeholder:"SERVICE" help:"Service: e911, cnam, messaging, directory or forwarding."`
+	State   string `arg:"" enum:"open,ordered,confirmed,done,failed,not_needed,waived" placeholder:"STATE" help:"Status: open, ordered, confirmed (or done), failed, not_needed or waived."`
+	Detail  string `placeholder:"TEXT" help:"Details to record. Required for waived."`
 }
 
 // Help implements kong.HelpProvider.
 func (*ordersServiceCmd) Help() string {
-	return "A port does not settle before the 911 address of its numbers is confirmed, or not needed. Who waives it answers for it: the order keeps the name and the reason."
+	return "A port cannot settle until E911 is confirmed, not needed or waived. If you waive it, your name and reason are recorded in the order."
 }
 
 // Run implements the command.
@@ -91,12 +91,12 @@ func (c *ordersServiceCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type ordersLinkCmd struct {
-	Order      string `arg:"" placeholder:"ORDER"`
-	Carrier    string `placeholder:"NAME" help:"Whose port desk has the order."`
-	ID         string `name:"id" placeholder:"ID" help:"The carrier's number of the order."`
-	SupportKey string `placeholder:"KEY" help:"What its port desk asks for."`
-	URL        string `name:"url" placeholder:"URL" help:"Its page in the carrier's portal."`
-	PartOf     string `placeholder:"ORDER" help:"The order that this one was split from."`
+	Order      string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Carrier    string `placeholder:"NAME" help:"Carrier that is processing the order."`
+	ID         string `name:"id" placeholder:"ID" help:"Carrier's order ID."`
+	SupportKey string `placeholder:"KEY" help:"Reference that the carrier's porting team uses for the order."`
+	URL        string `name:"url" placeholder:"URL" help:"URL of the order in the carrier's portal."`
+	PartOf     string `placeholder:"ORDER" help:"Order that this order was split from."`
 }
 
 // Run implements the command.
@@ -105,7 +105,7 @@ func (c *ordersLinkCmd) Run(ctx context.Context, d *desk) error {
 	if link := (order.CarrierLink{Carrier: c.Carrier, ID: c.ID, SupportKey: c.SupportKey, URL: c.URL}); link != (order.CarrierLink{}) {
 		more.AtCarrier = &link
 	} else if c.PartOf == "" {
-		return badUsage{errors.New("nothing is said of the order; give --carrier and --id, or --part-of")}
+		return badUsage{errors.New("nothing to link; specify --carrier and --id, or --part-of")}
 	}
 	return d.adds(ctx, c.Order, more)
 }
@@ -120,9 +120,9 @@ func detailPairs(o *admin.Order) (pairs []any) {
 		pairs = append(pairs, "contact", strings.TrimSpace(c.Name+" "+c.Address))
 	}
 	if c := d.AtCarrier; c != nil {
-		pairs = append(pairs, "at carrier", strings.Join(strings.Fields(c.Carrier+" "+c.ID+" "+c.SupportKey+" "+c.URL), " "))
+		pairs = append(pairs, "carrier order", strings.Join(strings.Fields(c.Carrier+" "+c.ID+" "+c.SupportKey+" "+c.URL), " "))
 	}
-	return append(pairs, "part of", string(d.PartOf), "parts", strings.Join(o.Parts, " "))
+	return append(pairs, "split from", string(d.PartOf), "parts", strings.Join(o.Parts, " "))
 }
 
 // drawDetails shows services, documents, messages and comments of an order, and its notices last.
@@ -142,7 +142,7 @@ func drawDetails(p *paper, o *admin.Order) {
 	for _, l := range d.Documents {
 		rows = append(rows, []any{l.Name, l.URL, l.SHA256})
 	}
-	section(p, []string{"DOCUMENT", "AT", "SHA-256"}, rows)
+	section(p, []string{"DOCUMENT", "URL", "SHA-256"}, rows)
 	rows = nil
 	for _, m := range o.Messages {
 		at, shade := m.Made, plain
@@ -154,12 +154,12 @@ func drawDetails(p *paper, o *admin.Order) {
 		}
 		rows = append(rows, []any{m.Message, cell{strings.TrimSpace(m.State + " " + m.Problem), shade}, instant(at), m.To})
 	}
-	section(p, []string{"CUSTOMER TOLD", "STATE", "SINCE", "TO"}, rows)
+	section(p, []string{"NOTIFICATION", "STATE", "SINCE", "TO"}, rows)
 	rows = nil
 	for _, c := range d.Comments {
 		rows = append(rows, []any{instant(c.At), c.By, c.Text})
 	}
-	section(p, []string{"COMMENT", "BY", "TEXT"}, rows)
+	section(p, []string{"TIME", "BY", "COMMENT"}, rows)
 }
 
 // drawNotices prints each notice with the commands to run next.

@@ -32,47 +32,47 @@ type eventTeller interface{ is(*eventCommand) }
 
 // eventCommands are all of them, in the order in which a port meets them.
 var eventCommands = []eventCommand{
-	{"loa", "The customer has signed the letter of authorisation.",
-		"a letter is signed, or a newer one", "nothing",
+	{"loa", "Record a signed LOA (letter of authorization).",
+		"the customer signs an LOA or replaces an earlier one", "",
 		`loa o-1007 --signed 2026-02-20 --signer "Ann Lee"`, telling(letterSigned)},
-	{"account", "The losing provider has checked the account.",
-		"the losing provider has compared name, address, account number and PIN", "nothing; arming needs validated",
-		`account o-1007 failed --detail "the PIN differs"`, telling(accountChecked)},
-	{"submit", "The order was sent to the losing provider, or sent again.",
-		"the order has gone out, also after a refusal that was corrected", "the letter of authorisation, and an account check that has not failed",
+	{"account", "Record the result of account validation (CSR check).",
+		"the losing provider has checked the name, address, account number and PIN. A cutover can be armed only after the account is validated", "",
+		`account o-1007 failed --detail "PIN mismatch"`, telling(accountChecked)},
+	{"submit", "Record that the order was submitted or resubmitted.",
+		"you have sent the order (LSR) to the losing provider, including after correcting a rejection", "a signed LOA, and account validation that has not failed",
 		`submit o-1007`, telling(submitted)},
-	{"foc", "The losing provider commits to a date, or to another one.",
-		"the firm order commitment comes; another date cancels a cutover that was armed on the old one", "an order that was submitted",
+	{"foc", "Record a new or changed FOC date.",
+		"you receive the FOC (firm order commitment). Changing the date cancels a cutover that is armed for the old date", "a submitted order",
 		`foc o-1007 "2026-03-03 10:00 America/Chicago"`, telling(committed)},
-	{"reject", "The losing provider refuses the order.",
-		"something has to be corrected; orders submit then sends the order again", "an order that was submitted",
-		`reject o-1007 --reason "the postal code differs; correct the service address"`, telling(raised(order.Rejection))},
-	{"jeopardy", "The date will not be met.",
-		"a carrier warns of it; this cancels an armed cutover", "numbers that are not activated",
-		`jeopardy o-1007 --reason "late by a day"`, telling(raised(order.JeopardyOf))},
-	{"conflict", "The port is disputed at the registry.",
-		"the losing provider objects there; this cancels an armed cutover", "numbers that are not activated",
-		`conflict o-1007 --side losing --reason "no authorisation on file"`, telling(raised(order.ConflictOf))},
-	{"clear", "Jeopardy or conflict is over.",
-		"the exception no longer holds; the cutover has to be armed again", "an open jeopardy or conflict; a refusal ends with orders submit",
-		`clear o-1007 jeopardy --side losing --reason "in time after all"`, telling(cleared)},
-	{"cancel", "Somebody wants the port cancelled.",
-		"the customer or a carrier takes the order back; this cancels an armed cutover", "numbers that are not activated; later it is orders snapback",
-		`cancel o-1007 --by customer --reason "stays with the old provider"`, telling(wanted("cancel_asked"))},
-	{"uncancel", "The cancellation was withdrawn.",
-		"the port is wanted after all", "a cancellation that is not confirmed",
+	{"reject", "Record a rejection by the losing provider.",
+		"the losing provider rejects the order. After correcting it, run cutoverctl orders submit", "a submitted order",
+		`reject o-1007 --reason "ZIP code mismatch; correct the service address"`, telling(raised(order.Rejection))},
+	{"jeopardy", "Record that the FOC date will be missed.",
+		"a carrier sends a jeopardy notice. This cancels an armed cutover", "numbers that are not activated yet",
+		`jeopardy o-1007 --reason "delayed by one day"`, telling(raised(order.JeopardyOf))},
+	{"conflict", "Record that the port is in conflict at the NPAC.",
+		"the losing provider disputes the port at the NPAC or another registry. This cancels an armed cutover", "numbers that are not activated yet",
+		`conflict o-1007 --side losing --reason "no authorization on file"`, telling(raised(order.ConflictOf))},
+	{"clear", "Clear a jeopardy or conflict.",
+		"the jeopardy or conflict is resolved. You must then arm the cutover again", "an open jeopardy or conflict. To clear a rejection, run cutoverctl orders submit",
+		`clear o-1007 jeopardy --side losing --reason "back on schedule"`, telling(cleared)},
+	{"cancel", "Record a request to cancel the port.",
+		"the customer or a carrier withdraws the order. This cancels an armed cutover", "numbers that are not activated yet. After activation, use the snapback command instead",
+		`cancel o-1007 --by customer --reason "staying with the current provider"`, telling(wanted("cancel_asked"))},
+	{"uncancel", "Withdraw a cancellation request.",
+		"the port should proceed after all", "a cancellation request that is not confirmed yet",
 		`uncancel o-1007`, telling(plainly("cancel_withdrawn"))},
-	{"cancelled", "The carriers have cancelled the port.",
-		"the cancellation is confirmed", "orders cancel before it, or a conflict that was lost",
+	{"cancelled", "Record that the carriers canceled the port.",
+		"the carriers confirm the cancellation", "a recorded cancellation request or an open conflict",
 		`cancelled o-1007`, telling(plainly("cancel_confirmed"))},
-	{"activated", "Numbers are active at the gaining provider.",
-		"the carrier or the registry says so; once all numbers are, the cutover settles", "an order with a date",
+	{"activated", "Record that numbers are active at the gaining provider.",
+		"the carrier or the NPAC confirms activation. The cutover settles once all numbers are active", "an order with an FOC date",
 		`activated o-1007 +12025550100`, telling(activated)},
-	{"snapback", "The port goes back to the losing provider.",
-		"the port itself is to be undone; calls alone go back with cutoverctl rollback", "numbers that are activated",
-		`snapback o-1007 --reason "ported without authorisation"`, telling(wanted("snapback_asked"))},
-	{"advance", "The order has come to a state that has no command of its own.",
-		"a carrier says validating, released, cpr_scheduled, ported_out or settled, or a port that is over begins again with draft", "a state that this one may follow",
+	{"snapback", "Record a snapback to the losing provider.",
+		"the port itself must be reversed. To reroute calls only, run cutoverctl rollback", "activated numbers",
+		`snapback o-1007 --reason "ported without authorization"`, telling(wanted("snapback_asked"))},
+	{"advance", "Move an order to a state that has no dedicated command.",
+		"a carrier reports validating, released, cpr_scheduled, ported_out or settled, or to restart a closed order as draft", "a valid transition from the order's current state",
 		`advance o-9 ported_out`, telling(advanced)},
 }
 
@@ -97,9 +97,9 @@ type eventJSON map[string]any
 
 // tell is a command that makes an event of its flags F.
 type tell[F any] struct {
-	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by the value that the event needs, if any."`
+	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by the command's value if it takes one."`
 	Flags F        `embed:""`
-	Yes   bool     `short:"y" help:"Do not ask before changing several orders."`
+	Yes   bool     `short:"y" help:"Skip the confirmation prompt when changing several orders."`
 	selectorFlags
 
 	about *eventCommand
@@ -114,9 +114,12 @@ func (c *tell[F]) is(about *eventCommand) { c.about = about }
 
 // Help implements kong.HelpProvider.
 func (c *tell[F]) Help() string {
-	text := fmt.Sprintf("Use it when %s.\n\nIt needs: %s.\n\n", c.about.when, c.about.needs)
+	text := "Use this command when " + c.about.when + ".\n\n"
+	if c.about.needs != "" {
+		text += "Requires " + c.about.needs + ".\n\n"
+	}
 	if v, ok := any(&c.Flags).(eventValue); ok {
-		text += "After the orders, give " + v.usage() + ".\n\n"
+		text += "After the order IDs, specify " + v.usage() + ".\n\n"
 	}
 	return text + "Example:\n\n    cutoverctl orders " + c.about.example
 }
@@ -143,11 +146,11 @@ func (c *tell[F]) Run(ctx context.Context, d *desk) error {
 	if v, has := any(&c.Flags).(eventValue); has {
 		var ok bool
 		if ids, ok = v.take(c.Args, selected); !ok {
-			return badUsage{fmt.Errorf("after the orders, give %s; for example: cutoverctl orders %s", v.usage(), c.about.example)}
+			return badUsage{fmt.Errorf("after the order IDs, specify %s; for example: cutoverctl orders %s", v.usage(), c.about.example)}
 		}
 	}
 	if selected == (len(ids) > 0) {
-		return badUsage{errors.New("give order IDs, or select orders with --all, --due, --customer or --losing, but not both")}
+		return badUsage{errors.New("specify order IDs or a selection (--all, --due, --customer or --losing), but not both")}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -184,9 +187,9 @@ func plainly(event string) func(*admin.Order, *noFlags) (eventJSON, error) {
 }
 
 type letterFlags struct {
-	Signed  string `placeholder:"TIME" help:"When: 2026-02-20, or 2026-02-20T15:04:05Z (today)."`
-	Signer  string `placeholder:"NAME" help:"Who has signed."`
-	Version string `placeholder:"NAME" help:"Name of this letter (the time of its signature)."`
+	Signed  string `placeholder:"TIME" help:"Signature date, such as 2026-02-20 or 2026-02-20T15:04:05Z (default: today)."`
+	Signer  string `placeholder:"NAME" help:"Name of the signer."`
+	Version string `placeholder:"NAME" help:"Version label for this LOA (default: the signature time)."`
 }
 
 func letterSigned(_ *admin.Order, f *letterFlags) (eventJSON, error) {
@@ -205,10 +208,10 @@ func letterSigned(_ *admin.Order, f *letterFlags) (eventJSON, error) {
 
 type accountFlags struct {
 	State  string `kong:"-"`
-	Detail string `placeholder:"TEXT" help:"What differs."`
+	Detail string `placeholder:"TEXT" help:"Details, such as the field that did not match."`
 }
 
-func (*accountFlags) usage() string { return "the state: pending, validated, failed or not_started" }
+func (*accountFlags) usage() string { return "the result: pending, validated, failed or not_started" }
 
 func (f *accountFlags) take(args []string, selected bool) ([]string, bool) {
 	return takeLast(args, selected, &f.State, "pending", "validated", "failed", "not_started")
@@ -228,11 +231,13 @@ func submitted(o *admin.Order, _ *noFlags) (eventJSON, error) {
 
 type commitmentFlags struct {
 	Due     string `kong:"-"`
-	Until   string `placeholder:"TIME" help:"End of the window that begins then."`
-	Version string `placeholder:"NAME" help:"The carrier's name of this commitment (its times)."`
+	Until   string `placeholder:"TIME" help:"End of the FOC window."`
+	Version string `placeholder:"NAME" help:"Carrier's version label for this FOC (default: derived from its times)."`
 }
 
-func (*commitmentFlags) usage() string { return "the FOC date, time and zone in quotes" }
+func (*commitmentFlags) usage() string {
+	return "the FOC date, time and time zone as one quoted argument"
+}
 
 func (f *commitmentFlags) take(args []string, selected bool) ([]string, bool) {
 	return takeLast(args, selected, &f.Due)
@@ -257,8 +262,8 @@ func committed(o *admin.Order, f *commitmentFlags) (eventJSON, error) {
 }
 
 type exceptionFlags struct {
-	Reason string `required:"" placeholder:"TEXT" help:"What is wrong, and what to correct."`
-	Side   string `enum:"losing,gaining," default:"" placeholder:"SIDE" help:"Who says so: losing or gaining."`
+	Reason string `required:"" placeholder:"TEXT" help:"Description of the problem or its resolution."`
+	Side   string `enum:"losing,gaining," default:"" placeholder:"SIDE" help:"Provider that reported the problem: losing or gaining."`
 }
 
 func raised(kind order.ExceptionKind) func(*admin.Order, *exceptionFlags) (eventJSON, error) {
@@ -291,8 +296,8 @@ func cleared(_ *admin.Order, f *clearingFlags) (eventJSON, error) {
 }
 
 type askingFlags struct {
-	Reason string `required:"" placeholder:"TEXT" help:"Why."`
-	By     string `placeholder:"NAME" help:"Who wants it: customer, north, ... (whose token this is)."`
+	Reason string `required:"" placeholder:"TEXT" help:"Reason for the request."`
+	By     string `placeholder:"NAME" help:"Requester, such as customer or a carrier name (default: the name on your token)."`
 }
 
 func wanted(event string) func(*admin.Order, *askingFlags) (eventJSON, error) {
@@ -303,11 +308,11 @@ func wanted(event string) func(*admin.Order, *askingFlags) (eventJSON, error) {
 
 type activationFlags struct {
 	Numbers []string `kong:"-"`
-	Country string   `placeholder:"US" help:"Of numbers without a country code, by its two letters."`
+	Country string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 }
 
 func (*activationFlags) usage() string {
-	return "the active numbers or ranges if only some are; that takes exactly one order"
+	return "the activated numbers or ranges if only some are active (one order only)"
 }
 
 // take reads the arguments after the first as numbers, unless all of them look like order IDs.
@@ -334,7 +339,7 @@ type stateFlags struct {
 	State string `kong:"-"`
 }
 
-func (*stateFlags) usage() string { return "a porting_state" }
+func (*stateFlags) usage() string { return "the new porting_state" }
 
 func (f *stateFlags) take(args []string, selected bool) ([]string, bool) {
 	return takeLast(args, selected, &f.State)

@@ -52,14 +52,14 @@ func TestEventsAsCommands(t *testing.T) {
 func TestOrdersSayWhatToWrite(t *testing.T) {
 	do := at(t, newFleet())
 	for line, says := range map[string]string{
-		"orders import 77":                                         `write it as telnyx:ORDER`,
-		"orders import telnyx:":                                    `write it as telnyx:ORDER`,
-		"orders link o-1007":                                       "give --carrier and --id, or --part-of",
-		"orders tell o-1007 activated":                             `write '{"event":"activation_seen"}'`,
-		"orders activated o-1007 2025550100":                       "--country US says it",
-		"orders port-out o-9 --carrier plivo --numbers 2025550100": "--country US says it",
+		"orders import 77":                                         `such as telnyx:ORDER`,
+		"orders import telnyx:":                                    `such as telnyx:ORDER`,
+		"orders link o-1007":                                       "specify --carrier and --id, or --part-of",
+		"orders tell o-1007 activated":                             `use the form '{"event":"activation_seen"}'`,
+		"orders activated o-1007 2025550100":                       "add --country, such as --country US",
+		"orders port-out o-9 --carrier plivo --numbers 2025550100": "add --country, such as --country US",
 		"orders port-out o-9 --carrier plivo --received 4.3.2026":  "--received: ",
-		"portable 2025550100":                                      "--country US says it",
+		"portable 2025550100":                                      "add --country, such as --country US",
 	} {
 		if _, errs := do("anna", exitUsage, line); !strings.Contains(errs, says) {
 			t.Errorf("%s: %s", line, errs)

@@ -10,14 +10,14 @@ import (
 )
 
 type ordersImportCmd struct {
-	From        string `arg:"" optional:"" placeholder:"CARRIER:ORDER" help:"The carrier, as carriers.accounts of the configuration names it, and its number of the order."`
-	All         bool   `help:"Import every open order that is not here yet: from all carriers, or from the one named as CARRIER."`
-	Order       string `placeholder:"ID" help:"Name of the order here, or of one that is there and is to follow the carrier (CARRIER-ORDER)."`
-	Customer    string `placeholder:"CUSTOMER" help:"Whose the numbers are (what their records say, else the carrier's reference)."`
-	Losing      string `placeholder:"PROVIDER" help:"Whom the numbers leave (what their records say, else the carrier)."`
-	AddNumbers  bool   `help:"Also make records of numbers that have none, with the legacy side."`
-	TakeNumbers bool   `help:"Also give an order that is there the carrier's list of numbers, where it has changed; it has to be approved again."`
-	DryRun      bool   `help:"Show what it would be, and keep nothing."`
+	From        string `arg:"" optional:"" placeholder:"CARRIER:ORDER" help:"Account name from carriers.accounts and the carrier's order ID, such as telnyx:ORDER."`
+	All         bool   `help:"Import all open orders that have not been imported, from every carrier or only from CARRIER."`
+	Order       string `placeholder:"ID" help:"Local order ID to create, or an existing order to link to the carrier (default: CARRIER-ORDER)."`
+	Customer    string `placeholder:"CUSTOMER" help:"Customer (default: from the number records, or else the carrier's customer reference)."`
+	Losing      string `placeholder:"PROVIDER" help:"Losing provider (default: from the number records, or else from the carrier)."`
+	AddNumbers  bool   `help:"Create missing number records, routed to the legacy side."`
+	TakeNumbers bool   `help:"Replace an existing order's numbers with the carrier's list. The order must then be approved again."`
+	DryRun      bool   `help:"Show the result without saving it."`
 }
 
 // Run implements the command.
@@ -26,7 +26,7 @@ func (c *ordersImportCmd) Run(ctx context.Context, d *desk) error {
 		return c.importAll(ctx, d)
 	}
 	if name, id, _ := strings.Cut(c.From, ":"); name == "" || id == "" {
-		return badUsage{fmt.Errorf("%.80q names no order of a carrier; write it as telnyx:ORDER, or use --all", c.From)}
+		return badUsage{fmt.Errorf("invalid carrier order %.80q; use CARRIER:ORDER, such as telnyx:ORDER, or --all", c.From)}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -39,7 +39,7 @@ func (c *ordersImportCmd) Run(ctx context.Context, d *desk) error {
 	err = d.show(p, func(out *paper) {
 		drawPlanned(out, &p)
 		if slices.ContainsFunc(p.Lint.Findings, func(f admin.Finding) bool { return f.Name == "number_unknown" }) && !c.AddNumbers {
-			out.line("some numbers have no record; cutoverctl orders import %s --add-numbers makes them", c.From)
+			out.line("Some numbers have no record. To create the records: cutoverctl orders import %s --add-numbers", c.From)
 		}
 	})
 	return blocked(err, &p.Lint)

@@ -20,7 +20,7 @@ type importResult struct {
 // importAll imports the open orders that are not linked yet. One failure does not stop the others.
 func (c *ordersImportCmd) importAll(ctx context.Context, d *desk) error {
 	if strings.Contains(c.From, ":") || c.Order != "" || c.TakeNumbers {
-		return badUsage{errors.New("--all takes only the name of a carrier, and neither --order nor --take-numbers")}
+		return badUsage{errors.New("--all accepts only a carrier name; it cannot be combined with an order ID, --order or --take-numbers")}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -47,7 +47,7 @@ func (c *ordersImportCmd) importAll(ctx context.Context, d *desk) error {
 		if len(rows) > 0 {
 			p.table([]string{"CARRIER ORDER", "STATUS", "ORDER", "RESULT", "DETAIL"}, rows)
 		} else if !failed {
-			p.line("there are no open orders")
+			p.line("No open orders found.")
 		}
 	})
 	for _, text := range open.Errors {

@@ -45,7 +45,7 @@ func portOutPairs(r *admin.PortOut) []any {
 		return nil
 	}
 	asked := strings.Join(strings.Fields(r.Carrier+" "+r.Request+" "+r.SupportKey), " ")
-	return []any{"asked", asked, "request", shadedRequest(r, r.State), "answer until", instant(r.Until), "reason", r.Reason, "reasons", strings.Join(r.Reasons, ", ")}
+	return []any{"port-out request", asked, "request status", shadedRequest(r, r.State), "respond by", instant(r.Until), "reason", r.Reason, "allowed reasons", strings.Join(r.Reasons, ", ")}
 }
 
 // shadedRequest is a text about a request, in red while somebody has to do something.
@@ -63,15 +63,15 @@ func drawPortOut(p *paper, r *admin.PortOut) {
 }
 
 type ordersPortOutCmd struct {
-	Order      string   `arg:"" placeholder:"ORDER" help:"Of kind port_out; it is made when there is none."`
-	Carrier    string   `required:"" placeholder:"NAME" help:"Ours, which was asked for the numbers: telnyx, bandwidth, ..."`
-	Numbers    []string `placeholder:"NUMBERS" help:"Which ones, such as +12025550100,\"+12025550110 - +12025550119\"; needed for a new order."`
-	Country    string   `placeholder:"US" help:"Of numbers without a country code, by its two letters."`
-	Gaining    string   `placeholder:"NAME" help:"Who wants them."`
-	Request    string   `placeholder:"ID" help:"The carrier's name of the request."`
-	SupportKey string   `placeholder:"KEY" help:"What the carrier's support asks for."`
-	Received   string   `placeholder:"TIME" help:"When the request came: 2026-03-04T16:00:00Z, or \"2026-03-04 10:00 America/Chicago\" (now)."`
-	Until      string   `placeholder:"TIME" help:"Until when the carrier waits for an answer: 2026-03-04T16:00:00Z, or \"2026-03-04 10:00 America/Chicago\". Known for telnyx, bandwidth and plivo."`
+	Order      string   `arg:"" placeholder:"ORDER" help:"ID of the port_out order. It is created if it does not exist."`
+	Carrier    string   `required:"" placeholder:"NAME" help:"Your carrier that received the request, such as telnyx or bandwidth."`
+	Numbers    []string `placeholder:"NUMBERS" help:"Requested numbers and ranges, such as +12025550100,\"+12025550110 - +12025550119\". Required for a new order."`
+	Country    string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
+	Gaining    string   `placeholder:"NAME" help:"Gaining provider."`
+	Request    string   `placeholder:"ID" help:"Carrier's request ID."`
+	SupportKey string   `placeholder:"KEY" help:"Reference that the carrier's support team uses for the request."`
+	Received   string   `placeholder:"TIME" help:"Time the request was received, such as 2026-03-04T16:00:00Z or \"2026-03-04 10:00 America/Chicago\" (default: now)."`
+	Until      string   `placeholder:"TIME" help:"Carrier's response deadline, in the same format as --received. Optional for telnyx, bandwidth and plivo."`
 }
 
 // Run implements the command.
@@ -105,15 +105,15 @@ func (d *desk) answered(o *admin.Order, err error) error {
 }
 
 type ordersRefuseCmd struct {
-	Order  string `arg:"" placeholder:"ORDER"`
-	Reason string `required:"" placeholder:"REASON" help:"One that the carrier accepts: ${refusals}."`
-	Text   string `placeholder:"TEXT" help:"For the carrier, beside the reason."`
-	Told   bool   `help:"The carrier has been told in its portal or by phone; needed where the fleet has no access to its API."`
+	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Reason string `required:"" placeholder:"REASON" help:"Rejection reason that the carrier accepts: ${refusals}."`
+	Text   string `placeholder:"TEXT" help:"Additional explanation to send to the carrier."`
+	Told   bool   `help:"Record that you already responded through the carrier's portal or by phone. Required if the carrier's API is not configured."`
 }
 
 // Help says what the reasons mean, and who takes them.
 func (*ordersRefuseCmd) Help() string {
-	return "A carrier may refuse only a request that does not belong to the customer. Reasons:\n\n" + portout.Help()
+	return "You may reject a port-out only if the request does not match the customer's account. Reasons:\n\n" + portout.Help()
 }
 
 // Run implements the command.
@@ -127,10 +127,10 @@ func (c *ordersRefuseCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type ordersReleaseCmd struct {
-	Order string `arg:"" placeholder:"ORDER"`
-	Text  string `placeholder:"TEXT" help:"For the journal."`
-	Told  bool   `help:"The carrier has been told in its portal or by phone."`
-	Yes   bool   `short:"y" help:"Do not ask."`
+	Order string `arg:"" placeholder:"ORDER" help:"Order ID."`
+	Text  string `placeholder:"TEXT" help:"Comment to record in the journal."`
+	Told  bool   `help:"Record that you already responded through the carrier's portal or by phone."`
+	Yes   bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run implements the command.
@@ -139,7 +139,7 @@ func (c *ordersReleaseCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "Let the numbers of order "+c.Order+" go? They do not come back by a command."); err != nil {
+	if err := d.sure(c.Yes, "Release the numbers of order "+c.Order+" to the gaining provider? This cannot be undone."); err != nil {
 		return err
 	}
 	o, err := edge.ReleasePortOut(ctx, c.Order, admin.ReleasingPortOut{Text: c.Text, Told: c.Told})

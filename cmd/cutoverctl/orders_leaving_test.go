@@ -78,7 +78,7 @@ func TestNumbersThatLeave(t *testing.T) {
 	golden(t, "leaving", out)
 	for state, shown := range map[string]bool{"open": true, "lapsed": true, "refused": false} {
 		f.wanted = state
-		if out, _ := do("viv", exitOK, "status"); strings.Contains(out, "leaving: what to do") != shown {
+		if out, _ := do("viv", exitOK, "status"); strings.Contains(out, "port-out: what to do") != shown {
 			t.Errorf("%s: %s", state, out)
 		}
 	}

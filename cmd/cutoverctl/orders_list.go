@@ -15,7 +15,7 @@ type ordersListCmd struct {
 
 // Help implements kong.HelpProvider.
 func (*ordersListCmd) Help() string {
-	return "Closed orders are included unless --all is given, which selects the open ones."
+	return "The list includes closed orders by default. Add --all to show only open orders."
 }
 
 // Run implements the command.

@@ -13,16 +13,16 @@ import (
 
 type overrideCmd struct {
 	List overrideListCmd `cmd:"" default:"1" help:"List the overrides that have not expired."`
-	Set  overrideSetCmd  `cmd:"" help:"Reroute or block the calls of a number for a limited time."`
-	End  overrideEndCmd  `cmd:"" help:"End the override of a number."`
+	Set  overrideSetCmd  `cmd:"" help:"Reroute or block calls to a number for a limited time."`
+	End  overrideEndCmd  `cmd:"" help:"End a number's override."`
 }
 
 type overrideSetCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
-	Kind   string `arg:"" enum:"force_legacy,force_speakops,block" help:"force_legacy, force_speakops or block."`
-	For    string `xor:"end" placeholder:"DURATION" help:"How long it lasts, such as 30m or 2d (1h)."`
-	Until  moment `xor:"end" placeholder:"TIME" help:"When it ends, in RFC 3339."`
-	Reason string `required:"" help:"Why; it is shown with the override and kept in the history."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
+	Kind   string `arg:"" enum:"force_legacy,force_speakops,block" help:"Override type: force_legacy, force_speakops or block."`
+	For    string `xor:"end" placeholder:"DURATION" help:"Duration of the override, such as 30m or 2d (default: 1h)."`
+	Until  moment `xor:"end" placeholder:"TIME" help:"End time, as an RFC 3339 timestamp."`
+	Reason string `required:"" help:"Reason to show with the override and record in the number's history."`
 }
 
 func (c *overrideSetCmd) until(now time.Time) (time.Time, error) {
@@ -54,7 +54,7 @@ func (c *overrideSetCmd) Run(ctx context.Context, d *desk) error {
 	change := admin.NumberChange{Fields: map[string]string{"override": c.Kind, "override_until": until.Format(time.RFC3339), "override_reason": c.Reason}}
 	o, err := edge.SetNumber(ctx, number, change, 0)
 	if p := new(admin.Problem); errors.As(err, &p) && p.Because == "approval_required" {
-		fmt.Fprintln(d.Err, "cutoverctl: this override is longer than cutover.override_max, so it needs a second person")
+		fmt.Fprintln(d.Err, "cutoverctl: this override is longer than cutover.override_max, so it requires approval")
 		if err := requestChange(ctx, d, edge, number, change); err != nil {
 			return err
 		}
@@ -67,8 +67,8 @@ func (c *overrideSetCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type overrideEndCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"In E.164."`
-	Reason string `help:"Why; it is kept in the history."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
+	Reason string `help:"Reason to record in the number's history."`
 }
 
 // Run implements the command.
@@ -87,7 +87,7 @@ func (c *overrideEndCmd) Run(ctx context.Context, d *desk) error {
 	}
 	text := "override ended"
 	if r.Override == "" {
-		text = "has no override"
+		text = "no override is set"
 	}
 	return d.show(o, func(p *paper) { p.line("%s: %s", p.in(plain, o.PublicNumber), text) })
 }
@@ -117,7 +117,7 @@ func (c *overrideListCmd) Run(ctx context.Context, d *desk) error {
 	}
 	return d.show(active, func(p *paper) {
 		if len(active.Numbers) == 0 {
-			p.line("no override is active")
+			p.line("No active overrides.")
 		}
 		drawOverrides(p, active.Numbers, len(active.Numbers))
 	})
@@ -135,6 +135,6 @@ func drawOverrides(p *paper, some []admin.NumberRecord, total int) {
 	}
 	p.table([]string{"PUBLIC NUMBER", "OVERRIDE", "FROM", "UNTIL", "BY", "REASON"}, rows)
 	if total > len(some) {
-		p.line("%s", p.in(faint, fmt.Sprintf("and %d more: cutoverctl override list", total-len(some))))
+		p.line("%s", p.in(faint, fmt.Sprintf("%d more not shown. To list all: cutoverctl override list", total-len(some))))
 	}
 }

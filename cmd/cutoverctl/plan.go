@@ -10,7 +10,7 @@ import (
 
 type planCmd struct {
 	planInput
-	Yes bool `short:"y" help:"Do not ask before storing the orders of a spreadsheet."`
+	Yes bool `short:"y" help:"Skip the confirmation prompt when saving orders from a spreadsheet."`
 }
 
 // Run stores orders and cutovers, and shows their lint findings.
@@ -29,7 +29,7 @@ func (c *planCmd) Run(ctx context.Context, d *desk) error {
 	file := items[0].file
 	file.DryRun = c.DryRun
 	p, err := edge.Plan(ctx, file)
-	if err != nil {
+	if err = c.inFlagTerms(&p, err); err != nil {
 		return err
 	}
 	err = d.show(p, func(out *paper) { drawPlanned(out, &p) })
@@ -44,7 +44,7 @@ func (c *planCmd) runSheet(ctx context.Context, d *desk, edge *client.Client, it
 	if !c.DryRun {
 		if n := countItems(items, (*planItem).changes); n > 0 && !c.Yes {
 			drawItems(d.paper(d.Err, items), items)
-			if err := d.sure(false, "Store "+count(n, "order")+"?"); err != nil {
+			if err := d.sure(false, "Save "+count(n, "order")+"?"); err != nil {
 				return err
 			}
 		}
@@ -69,25 +69,29 @@ func drawPlanned(out *paper, p *admin.Planned) {
 	if p.Cutover != nil {
 		out.line("")
 		drawFacts(out, p.Cutover)
-		drawLint(out, &p.Lint)
+		saved := p.Cutover.Cutover
+		if p.DryRun {
+			saved = ""
+		}
+		drawLint(out, saved, &p.Lint)
 	} else if p.Order != nil && p.Order.CarrierOrder != nil {
-		out.line("there is no cutover yet: it is made when %s confirms a date", p.Order.CarrierOrder.Carrier)
+		out.line("No cutover yet. It will be created when %s confirms the FOC date.", p.Order.CarrierOrder.Carrier)
 	} else if p.Order != nil && len(p.Lint.Findings) == 0 {
-		out.line("no cutover was planned")
+		out.line("No cutover was planned.")
 		if p.Order.Next != nil && !p.DryRun {
 			drawNext(out, []admin.Next{*p.Order.Next})
 		}
 	} else {
-		drawLint(out, &p.Lint)
+		drawLint(out, "", &p.Lint)
 	}
 	if p.NewRecords > 0 {
-		out.line("new number records: %d", p.NewRecords)
+		out.line("New number records: %d", p.NewRecords)
 	}
 	if p.Cutover != nil && !p.DryRun {
 		drawNext(out, p.Cutover.Next)
 	}
 	if p.DryRun {
-		out.line("this was a dry run, nothing was kept")
+		out.line("Dry run: nothing was saved.")
 	}
 }
 

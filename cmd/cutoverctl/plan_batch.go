@@ -53,7 +53,7 @@ func (c *planInput) dryRun(ctx context.Context, edge *client.Client, items []pla
 		file := items[i].file
 		file.DryRun = true
 		items[i].Planned, err = edge.Plan(ctx, file)
-		return err
+		return c.inFlagTerms(&items[i].Planned, err)
 	})
 	var problems []string
 	for i := range items {
@@ -74,7 +74,7 @@ func (c *planInput) dryRun(ctx context.Context, edge *client.Client, items []pla
 		}
 	}
 	if len(problems) > 0 {
-		return errors.New("nothing was stored:\n" + strings.Join(problems, "\n"))
+		return errors.New("nothing was saved:\n" + strings.Join(problems, "\n"))
 	}
 	dropSiblingFindings(items)
 	return nil
@@ -154,7 +154,7 @@ func drawItems(p *paper, items []planItem) {
 	}
 	p.table([]string{"ORDER", "CUSTOMER", "LOSING", "NUMBERS", "SCOPE", "PORTING STATE", "FOC DATE", "FLIP", "RESULT"}, rows)
 	if records > 0 {
-		p.line("new number records: %d", records)
+		p.line("New number records: %d", records)
 	}
 	drawFindingCounts(p, items)
 }
@@ -191,7 +191,7 @@ func drawFindingCounts(p *paper, items []planItem) {
 	}
 	if len(rows) > 0 {
 		p.line("")
-		p.table([]string{"LINT", "NAME", "ORDERS", "FIRST CASE"}, rows)
+		p.table([]string{"LINT", "FINDING", "ORDERS", "DETAIL"}, rows)
 	}
 }
 

@@ -25,11 +25,11 @@ const (
 
 // planInput is the input of plan and port: an order file, flags, or a spreadsheet.
 type planInput struct {
-	File          string   `arg:"" optional:"" placeholder:"FILE" help:"YAML or JSON with order, cutover or both; - is standard input. Omit it to use flags."`
-	Numbers       []string `placeholder:"NUMBER,..." help:"Numbers of the order, and ranges: '+12025550100 - +12025550199'."`
-	From          string   `placeholder:"FILE" help:"Read numbers from a list, CSV, workbook or JSON; - is standard input. With --order they form one order; without, one per account."`
-	CreateRecords bool     `help:"Create missing number records, on the legacy side."`
-	DryRun        bool     `help:"Validate and lint, and store nothing."`
+	File          string   `arg:"" optional:"" placeholder:"FILE" help:"YAML or JSON file with an order, a cutover or both. Use - for standard input. Omit it to use flags."`
+	Numbers       []string `placeholder:"NUMBER,..." help:"Numbers to port, including ranges such as '+12025550100 - +12025550199'."`
+	From          string   `placeholder:"FILE" help:"Read numbers from a text, CSV, Excel or JSON file, or - for standard input. Creates one order per account, or a single order with --order."`
+	CreateRecords bool     `help:"Create missing number records, routed to the legacy side."`
+	DryRun        bool     `help:"Validate and lint without saving."`
 
 	Spec intake.Flags `embed:""`
 	input.Flags
@@ -42,13 +42,13 @@ func (c *planInput) isSheet() bool { return c.From != "" && c.Spec.Order == "" }
 func (c *planInput) items(ctx context.Context, d *desk, edge *client.Client) (items []planItem, err error) {
 	switch hasFlags := c.From != "" || len(c.Numbers) > 0 || c.Spec.Order != ""; {
 	case c.File == "" && !hasFlags:
-		err = errors.New("give a FILE, --from SPREADSHEET, --numbers or --order")
+		err = errors.New("specify --numbers, --from SPREADSHEET, --order or an order FILE")
 	case c.File != "" && (hasFlags || c.Spec != intake.Flags{}):
-		err = errors.New("give a FILE or flags, not both")
+		err = errors.New("specify either an order FILE or order flags, not both")
 	case c.File != "" && strings.Join(append(c.Map, c.Country, c.Encoding, c.Sheet), "") != "":
-		err = errors.New("--country, --map, --encoding and --sheet are for --from and --numbers; a FILE is UTF-8 and says at its top: country: US")
+		err = errors.New("--country, --map, --encoding and --sheet apply only to --from and --numbers; an order FILE must be UTF-8 and sets its country with a top-level key, such as country: US")
 	case c.isSheet() && (len(c.Numbers) > 0 || c.Spec.Cutover != ""):
-		err = errors.New("with --from, --numbers and --cutover need --order")
+		err = errors.New("--order is required when --from is combined with --numbers or --cutover")
 	case c.File != "":
 		items, err = c.readFile(ctx, d)
 	default:
@@ -80,7 +80,7 @@ func (c *planInput) applyDefaults(ctx context.Context, edge *client.Client) erro
 func (c *planInput) readFile(ctx context.Context, d *desk) ([]planItem, error) {
 	text, err := input.Text(ctx, c.File, d.In, maxPlan)
 	if err == nil && len(text) == 0 {
-		err = fmt.Errorf("%s: is empty", input.Name(c.File))
+		err = fmt.Errorf("%s is empty", input.Name(c.File))
 	}
 	return []planItem{{file: admin.PlanFile{Text: string(text)}}}, err
 }
@@ -147,7 +147,7 @@ func (c *planInput) specs(ctx context.Context, d *desk) (specs []intake.Spec, er
 	reader.MaxNumbers = order.MaxNumbers
 	all, btn, notes, err := reader.Numbers(in, input.Name(c.From))
 	if err == nil && len(all) == 0 {
-		err = fmt.Errorf("%s: holds no numbers", input.Name(c.From))
+		err = fmt.Errorf("%s contains no numbers", input.Name(c.From))
 	}
 	for _, n := range all {
 		spec.Numbers = append(spec.Numbers, n.String())

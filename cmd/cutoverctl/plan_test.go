@@ -32,7 +32,7 @@ func TestPlanFromAList(t *testing.T) {
 	}
 	for text, says := range map[string]string{
 		"":                    "found an empty file",
-		"Phone Number\n":      "holds no numbers",
+		"Phone Number\n":      "contains no numbers",
 		"(202) 555-0110\n":    "of which country",
 		"number\n1.20256E+10": "its last digits are lost",
 		"+12025500000 - +12025599999\n+13035550140\n": "too many numbers",
@@ -41,7 +41,7 @@ func TestPlanFromAList(t *testing.T) {
 			t.Errorf("%q: %s", text, errs)
 		}
 	}
-	if _, errs := do("anna", exitUsage, "plan --order o --numbers 202-555-0100"); !strings.Contains(errs, "--country US says it") {
+	if _, errs := do("anna", exitUsage, "plan --order o --numbers 202-555-0100"); !strings.Contains(errs, "add --country, such as --country US") {
 		t.Error(errs)
 	}
 	do("anna", exitUsage, "plan", list("plan.yaml", ""))

@@ -5,6 +5,9 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"strings"
+
+	"github.com/speakops/sipedge/sipedge/admin/brief"
 )
 
 type portCmd struct {
@@ -14,13 +17,13 @@ type portCmd struct {
 
 // Help implements kong.HelpProvider.
 func (*portCmd) Help() string {
-	return `Takes the same input as plan. It validates everything, shows one preview and asks once. It then stores the orders, lints and rehearses their cutovers, and requests the approval that arms them. Without the two-person rule it arms them.
+	return `Accepts the same input as plan. Validates the input, shows a preview and asks for confirmation. It then saves the orders, lints and rehearses their cutovers, and requests approval to arm them. If the two-person rule is off, it arms them immediately.
 
 Examples:
 
-    cutoverctl port order.yaml
+    cutoverctl port --numbers 202-555-0143 --create-records --losing north --customer acme --loa-signed 2026-02-20 --foc-date "2026-03-03 10:00 America/Chicago"
     cutoverctl port --from ports.xlsx --zone America/Chicago --create-records
-    cutoverctl port --numbers 202-555-0143 --loa-signed 2026-02-20 --foc-date "2026-03-03 10:00 America/Chicago"`
+    cutoverctl port order.yaml`
 }
 
 // Run implements the command.
@@ -44,19 +47,15 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 	}
 	flags, shown := c.requestFlags, openWarnings(items)
 	drawItems(d.paper(d.Err, items), items)
-	question := fmt.Sprintf("Store %s and request approval of %s (or arm, where none is required)", count(countItems(items, (*planItem).changes), "order"), count(countItems(items, (*planItem).pending), "cutover"))
 	accepts := len(shown) > 0 && !c.Yes && c.AcceptWarnings == ""
-	if accepts {
-		question += ", accepting these warnings"
-	}
-	if err := d.sure(c.Yes, question+"?"); err != nil {
+	if err := d.sure(c.Yes, portQuestion(items, accepts)); err != nil {
 		return err
 	}
 	ok := storeItems(ctx, edge, items)
 	// The answer covers only the warnings that were shown. With others, requestApproval asks again.
 	known := len(shown)
 	if maps.Copy(shown, openWarnings(items)); len(shown) == known {
-		if flags.Yes = true; accepts {
+		if flags.Yes, flags.warningsShown = true, true; accepts {
 			flags.AcceptWarnings = cmp.Or(c.Reason, "accepted at the prompt")
 		}
 	}
@@ -66,9 +65,9 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 		case it.pending():
 			ids = append(ids, it.Cutover.Cutover)
 		case it.Error != "":
-			fmt.Fprintln(d.Err, printable(c.location(it)+"not stored completely: "+it.Error))
+			fmt.Fprintln(d.Err, printable(c.location(it)+"only partly saved: "+it.Error))
 		case it.Cutover == nil:
-			fmt.Fprintf(d.Err, "%s has no cutover yet; once it has an FOC date: cutoverctl port --order %[1]s\n", printable(it.Order.Order))
+			fmt.Fprintf(d.Err, "%s has no cutover yet. After you record its FOC date, run: cutoverctl port --order %[1]s\n", printable(it.Order.Order))
 		}
 	}
 	if len(ids) == 0 {
@@ -78,6 +77,24 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	return silent(exitFailed)
+}
+
+// portQuestion returns the confirmation prompt, naming only the steps that will be taken.
+func portQuestion(items []planItem, accepts bool) string {
+	var steps []string
+	if accepts {
+		steps = append(steps, "accept these warnings")
+	}
+	if n := countItems(items, (*planItem).changes); n > 0 {
+		steps = append(steps, "save "+count(n, "order"))
+	}
+	if n := countItems(items, (*planItem).pending); n > 0 {
+		steps = append(steps, "request approval to arm "+count(n, "cutover")+" (or arm now if no approval is required)")
+	}
+	if last := len(steps) - 1; last > 0 {
+		steps = []string{strings.Join(steps[:last], ", "), steps[last]}
+	}
+	return brief.Upper(strings.Join(steps, " and ")) + "?"
 }
 
 // openWarnings returns the names of the warnings of pending cutovers that are not accepted.

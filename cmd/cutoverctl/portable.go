@@ -9,15 +9,15 @@ import (
 )
 
 type portableCmd struct {
-	Numbers []string `arg:"" placeholder:"NUMBERS" help:"Such as +12025550100, or \"+12025550110 - +12025550119\"; up to 100 numbers."`
-	Carrier string   `placeholder:"NAME" help:"One of carriers.accounts of the edge (all that can be asked)."`
-	Country string   `placeholder:"US" help:"Of numbers without a country code, by its two letters."`
+	Numbers []string `arg:"" placeholder:"NUMBERS" help:"Up to 100 numbers, such as +12025550100 or the range \"+12025550110 - +12025550119\"."`
+	Carrier string   `placeholder:"NAME" help:"Check only this account from carriers.accounts (default: all that support portability checks)."`
+	Country string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 }
 
 // Help says what the answer is worth.
 func (*portableCmd) Help() string {
-	return "Says for each number who serves it, by which process it moves, what is known to block it, and what the customer has to bring. " +
-		"Some carriers charge for a look-up, so it takes the role operator. Exit code 1: no carrier takes one of the numbers over."
+	return "Shows each number's current provider, porting process, known blockers and required customer documents. " +
+		"Some carriers charge for this check, so it requires the operator role. Exits with code 1 if any number cannot be ported to any carrier."
 }
 
 // Run implements the command.
@@ -61,11 +61,11 @@ func drawPortable(p *paper, all []admin.PortableNumber) {
 		}
 		rows = append(rows, []any{n.PublicNumber, n.Carrier, cell{n.Portable, shade}, n.ServedBy, n.NumberType, strings.Join(n.Blocks, "; ")})
 		process, _, _ := strings.Cut(n.Process, ":")
-		if text := map[string]string{"local": "Local", "mobile": "Mobile", "toll_free": "Toll-free"}[n.NumberType] + " numbers move by " + process + ". The customer brings " + strings.Join(n.Brings, ", ") + "."; len(n.Brings) > 0 && !slices.Contains(brings, text) {
+		if text := map[string]string{"local": "Local", "mobile": "Mobile", "toll_free": "Toll-free"}[n.NumberType] + " numbers are ported through " + process + ". The customer must provide: " + strings.Join(n.Brings, "; ") + "."; len(n.Brings) > 0 && !slices.Contains(brings, text) {
 			brings = append(brings, text)
 		}
 	}
-	p.table([]string{"NUMBER", "CARRIER", "PORTABLE", "SERVED BY", "TYPE", "BLOCKED BY"}, rows)
+	p.table([]string{"NUMBER", "CARRIER", "PORTABLE", "CURRENT PROVIDER", "TYPE", "BLOCKED BY"}, rows)
 	for _, text := range brings {
 		p.line("\n%s", p.in(plain, text))
 	}

@@ -27,16 +27,16 @@ func (s *settings) checkProfiles(file string) (errs []error) {
 	for i, p := range s.Profiles {
 		switch {
 		case p.Name == "" || p.Token == "":
-			errs = append(errs, fmt.Errorf("%s: profiles[%d]: a profile needs a name and a token", file, i))
+			errs = append(errs, fmt.Errorf("%s: profiles[%d]: name and token are required", file, i))
 		case seen[p.Name]:
 			errs = append(errs, fmt.Errorf("%s: profiles[%d]: duplicate name %s", file, i, p.Name))
 		case exposed(p.Token, file):
-			errs = append(errs, fmt.Errorf("%s: profiles[%d].token: others can read this file; chmod 600 it, or write file:PATH or ${ENV}", file, i))
+			errs = append(errs, fmt.Errorf("%s: profiles[%d].token: this file is readable by other users; run chmod 600 on it, or set the token to file:PATH or ${ENV}", file, i))
 		}
 		seen[p.Name] = true
 	}
 	if s.DefaultProfile != "" && !seen[s.DefaultProfile] {
-		errs = append(errs, fmt.Errorf("%s: default_profile: there is no profile %s", file, s.DefaultProfile))
+		errs = append(errs, fmt.Errorf("%s: default_profile: %s is not listed under profiles", file, s.DefaultProfile))
 	}
 	return errs
 }
@@ -50,7 +50,7 @@ func (d *desk) settings() (*settings, error) {
 	if d.Token != "" { // a flag overrides the environment
 		switch asFlag, tokenFlag := d.As != os.Getenv("CUTOVERCTL_AS"), d.Token != os.Getenv("CUTOVERCTL_TOKEN"); {
 		case asFlag == tokenFlag:
-			return nil, badUsage{errors.New("--as (CUTOVERCTL_AS) and --token (CUTOVERCTL_TOKEN) both choose an identity; give only one")}
+			return nil, badUsage{errors.New("--as (CUTOVERCTL_AS) and --token (CUTOVERCTL_TOKEN) cannot be used together")}
 		case tokenFlag:
 			return s, nil
 		}
@@ -61,7 +61,7 @@ func (d *desk) settings() (*settings, error) {
 		s.as, s.Default = s.Edges[i].Token, d.As // older files have an edge for each operator
 	}
 	if s.as == "" {
-		return nil, badUsage{fmt.Errorf("--as: there is no profile %.80q; add its name and token under profiles in cutoverctl.yaml", d.As)}
+		return nil, badUsage{fmt.Errorf("--as: unknown profile %.80q; add its name and token under profiles in cutoverctl.yaml", d.As)}
 	}
 	return s, nil
 }

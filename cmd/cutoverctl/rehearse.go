@@ -27,7 +27,7 @@ func (c *rehearseCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if err := d.show(r, func(p *paper) { drawRehearsal(p, &r) }); err != nil {
+	if err := d.show(r, func(p *paper) { drawRehearsal(p, id, &r) }); err != nil {
 		return err
 	}
 	if r.Passed {
@@ -37,25 +37,25 @@ func (c *rehearseCmd) Run(ctx context.Context, d *desk) error {
 	return silent(exitFailed)
 }
 
-func drawRehearsal(p *paper, r *admin.Rehearsal) {
+func drawRehearsal(p *paper, cutover string, r *admin.Rehearsal) {
 	var rows [][]any
 	for _, e := range r.Edges {
-		wrong := cell{count(e.Wrong, "answer"), plain}
+		wrong := cell{drawCount(e.Wrong), plain}
 		if e.Wrong > 0 {
 			wrong.shade = bad
 		}
 		rows = append(rows, []any{e.Edge, e.Right, wrong, join(e.Probes), join(e.Calls)})
 	}
-	p.table([]string{"EDGE", "AS PLANNED", "OTHERWISE", "SILENT GATEWAYS", "TEST CALLS"}, rows)
-	drawLint(p, &r.Lint)
+	p.table([]string{"EDGE", "ROUTED AS PLANNED", "MISROUTED", "GATEWAYS DOWN", "TEST CALLS"}, rows)
+	drawLint(p, cutover, &r.Lint)
 	for _, f := range r.Failures {
 		p.line("%s", p.in(bad, f))
 	}
 	switch {
 	case r.Passed && r.Untested != "":
-		p.line("%s", p.in(wary, brief.Passed(r.Untested)))
-		p.line("for the proposal %s", p.in(plain, r.Digest))
+		p.line("%s", p.in(wary, "Rehearsal "+brief.Passed(r.Untested)))
+		p.line("plan digest %s", p.in(plain, r.Digest))
 	case r.Passed:
-		p.line("%s", p.in(good, "passed, for the proposal "+r.Digest))
+		p.line("%s", p.in(good, "Rehearsal passed for plan digest "+r.Digest))
 	}
 }

@@ -18,10 +18,10 @@ func (c *reloadCmd) Run(ctx context.Context, d *desk) error {
 	}
 	return d.show(r, func(p *paper) {
 		if len(r.WaitForRestart) == 0 {
-			p.line("%s: the configuration was read and is in force", p.in(plain, edge.Edge()))
+			p.line("%s: configuration reloaded", p.in(plain, edge.Edge()))
 			return
 		}
-		p.line("%s: the configuration was read and is in force, except for what waits for a restart of this edge:", p.in(plain, edge.Edge()))
+		p.line("%s: configuration reloaded; these settings take effect only after a restart:", p.in(plain, edge.Edge()))
 		for _, key := range r.WaitForRestart {
 			p.line("  %s", p.in(wary, key))
 		}

@@ -22,20 +22,19 @@ import (
 const runningConfig = "/etc/sipedge/edge.yaml"
 
 type replayCmd struct {
-	Records    []string `arg:"" optional:"" placeholder:"PATH" help:"Decision records: the data_dir of each edge, or copies of its records (the data_dir that --edge-config names)."`
-	Since      moment   `default:"7d" placeholder:"TIME" help:"Calls from this instant (RFC 3339) on, or since so long ago: 7d, 12h (${default})."`
-	Until      moment   `placeholder:"TIME" help:"Calls before it."`
-	Plan       string   `placeholder:"FILE" help:"A port order as plan reads it: its calls are decided as if its cutover were over."`
-	NewConfig  string   `type:"path" placeholder:"FILE" help:"An edge's configuration that is to be loaded."`
-	EdgeConfig string   `type:"path" placeholder:"FILE" help:"The one that the edge runs by (${running_config}, if it is there)."`
-	Limit      int      `default:"5" placeholder:"N" help:"Name at most so many calls of each group, the latest (${default})."`
+	Records    []string `arg:"" optional:"" placeholder:"PATH" help:"Decision records: each edge's data_dir, or a copy of its records (default: the data_dir in --edge-config)."`
+	Since      moment   `default:"7d" placeholder:"TIME" help:"Replay calls since this time: an RFC 3339 timestamp, or an age such as 7d or 12h (default: ${default})."`
+	Until      moment   `placeholder:"TIME" help:"Replay calls before this time."`
+	Plan       string   `placeholder:"FILE" help:"Route calls as if the cutover in this order file had already flipped."`
+	NewConfig  string   `type:"path" placeholder:"FILE" help:"Route calls with this proposed edge configuration."`
+	EdgeConfig string   `type:"path" placeholder:"FILE" help:"Current edge configuration (default: ${running_config}, if it exists)."`
+	Limit      int      `default:"5" placeholder:"N" help:"List at most the N most recent calls in each group (default: ${default})."`
 }
 
 // Help implements kong.HelpProvider.
 func (replayCmd) Help() string {
-	return `Runs where the records lie, and asks neither edges nor Redis. Every recorded call is decided again by the function that
-decides calls, with what was known of its number then, overrides and test calls included: once as things were, once with the
-change.
+	return `Reads local decision records and does not contact the edges or Redis. Each recorded call is routed twice, with and
+without the change, using the number's data at the time of the call, including overrides and test calls.
 
   cutoverctl replay --since 7d --plan order.yaml
   cutoverctl replay --new-config edge.new.yaml
@@ -88,7 +87,7 @@ func (c *replayCmd) options(ctx context.Context, d *desk, now time.Time) (o repl
 	case err != nil:
 		return o, fmt.Errorf("%s: %w", input.Name(c.Plan), err)
 	case plan.Order == nil:
-		return o, fmt.Errorf("%s: names no numbers; write what belongs to order: into it too", input.Name(c.Plan))
+		return o, fmt.Errorf("%s lists no numbers; add an order section to the file", input.Name(c.Plan))
 	}
 	setup := o.Change.Setup
 	o.Change = replay.OfPlan(plan.Order, plan.Cutover)
@@ -102,10 +101,10 @@ func (c *replayCmd) running(o *replay.Options) error {
 	if path == "" {
 		if _, err := os.Stat(runningConfig); errors.Is(err, fs.ErrNotExist) {
 			if len(o.Paths) == 0 {
-				return fmt.Errorf("there is no %s here: name the edge's configuration by --edge-config, or the folders of its records", runningConfig)
+				return fmt.Errorf("%s does not exist; specify the edge configuration with --edge-config, or the directories that contain its records", runningConfig)
 			}
 			if c.NewConfig != "" {
-				return errors.New("--new-config is compared with the configuration that the edge runs by: name that by --edge-config")
+				return errors.New("--new-config needs the current edge configuration to compare with; specify it with --edge-config")
 			}
 			o.Now = replay.Bare()
 			return nil
@@ -134,34 +133,34 @@ func setupOf(path string) (*replay.Setup, *configs.Edge, error) {
 
 func drawReplay(p *paper, r *replay.Result, changed bool) {
 	if r.Calls == 0 {
-		p.line("no recorded call lies in that time")
+		p.line("No calls were recorded in that period.")
 		return
 	}
-	p.line("%s from %s to %s, by the records of %s", count(r.Calls, "call"), instant(r.From), instant(r.Until), strings.Join(r.Edges, ", "))
+	p.line("%s from %s to %s, recorded by %s", count(r.Calls, "call"), instant(r.From), instant(r.Until), strings.Join(r.Edges, ", "))
 	if n := r.Planned; n.Numbers > 0 {
-		p.line("%s to the order's numbers: %d of %d were called", count(n.Calls, "call"), n.Called, n.Numbers)
+		p.line("%s to the order's numbers; %d of %d numbers were called", count(n.Calls, "call"), n.Called, n.Numbers)
 	}
 	if changed {
 		p.line("")
-		drawGroups(p, r.Elsewhere, "would go elsewhere", "no call would go elsewhere")
+		drawGroups(p, r.Elsewhere, "would be routed differently", "No calls would be routed differently.")
 	}
 	if len(r.Stay) > 0 {
 		p.line("")
-		drawGroups(p, r.Stay, "to the order's numbers would not go to its new side all the same", "")
+		drawGroups(p, r.Stay, "to the order's numbers would still not reach the new side", "")
 	}
 	if len(r.Today) > 0 || !changed {
 		p.line("")
-		drawGroups(p, r.Today, "would go elsewhere today, without any change", "every call would be decided as it was")
+		drawGroups(p, r.Today, "would be routed differently today, even without a change", "All calls would be routed as recorded.")
 	}
 	if len(r.LeftOut) > 0 {
 		p.line("")
-		p.line("Left out, because their records do not tell what else was known: calls that a limit or the state of the edge refused, or that had no route")
+		p.line("Skipped calls that had no route or were rejected by a limit or the edge's state, because their records are not sufficient to replay them:")
 	}
 	for _, because := range slices.Sorted(maps.Keys(r.LeftOut)) {
 		p.line("  %s  %s", because, count(r.LeftOut[because], "call"))
 	}
 	if r.Unread > 0 {
-		p.line("%s not read: cut off, or of another schema", count(r.Unread, "line"))
+		p.line("%s skipped: truncated or in an unsupported format", count(r.Unread, "line"))
 	}
 }
 
@@ -190,9 +189,9 @@ func drawGroups(p *paper, groups []*replay.Group, some, none string) {
 			named = append(named, []any{i + 1, instant(x.At), x.Trunk, x.Caller, x.Number, x.Edge, x.Call})
 		}
 	}
-	p.table([]string{"GROUP", "CALLS", "NUMBERS", "OF", "WENT", "WOULD GO", "BECAUSE"}, rows)
+	p.table([]string{"GROUP", "CALLS", "NUMBERS", "SCOPE", "RECORDED", "REPLAYED", "REASON"}, rows)
 	if len(named) > 0 {
 		p.line("")
-		p.table([]string{"GROUP", "AT", "TRUNK", "CALLER", "NUMBER", "EDGE", "CALL"}, named)
+		p.table([]string{"GROUP", "TIME", "TRUNK", "CALLER", "NUMBER", "EDGE", "CALL"}, named)
 	}
 }

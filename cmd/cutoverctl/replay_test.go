@@ -34,12 +34,12 @@ func TestReplay(t *testing.T) {
 	golden(t, "replay", replay(exitOK, "", dir, "--since", "2026-03-01T00:00:00Z", "--plan", order))
 	golden(t, "replay-json", replay(exitOK, "", dir, "--since", "2026-03-01T00:00:00Z", "--plan", order, "--json"))
 	golden(t, "replay-nothing", replay(exitOK, "", records, "--since", "2026-03-01T00:00:00Z"))
-	if out := replay(exitOK, "", records, "--since", "2026-03-01T11:00:00Z"); !strings.Contains(out, "no recorded call") {
+	if out := replay(exitOK, "", records, "--since", "2026-03-01T11:00:00Z"); !strings.Contains(out, "No calls were recorded") {
 		t.Error(out)
 	}
 	replay(exitUsage, "--edge-config", "--plan", order)
 	replay(exitUsage, "--edge-config", dir, "--new-config", "edge.yaml")
-	replay(exitUsage, "names no numbers", dir, "--plan", file("cutover.yaml", "cutover: { id: c, order: o, purpose: port_in, mode: manual, window_open: 2026-03-03T09:00 UTC, window_close: 2026-03-03T11:00 UTC, on_close: page }"))
+	replay(exitUsage, "lists no numbers", dir, "--plan", file("cutover.yaml", "cutover: { id: c, order: o, purpose: port_in, mode: manual, window_open: 2026-03-03T09:00 UTC, window_close: 2026-03-03T11:00 UTC, on_close: page }"))
 	replay(exitUsage, "no such file", dir, "--plan", filepath.Join(dir, "missing"))
 	replay(exitUsage, "--since", dir, "--since", "last week")
 }

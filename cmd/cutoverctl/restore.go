@@ -17,16 +17,16 @@ import (
 )
 
 type restoreCmd struct {
-	File   string `arg:"" type:"path" placeholder:"FILE" help:"What cutoverctl backup wrote."`
-	DryRun bool   `help:"Say what would be done, and do nothing."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	File   string `arg:"" type:"path" placeholder:"FILE" help:"Backup file created by cutoverctl backup."`
+	DryRun bool   `help:"Show what would be restored without making changes."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Help implements kong.HelpProvider.
 func (restoreCmd) Help() string {
-	return `For when Redis has lost everything. Start the edges, with or without their data folders, and ask one that
-has redis.writer. Numbers come first, then the chain of revisions, by which edges begin to take calls, then orders, plans
-and approvals. What the store or an edge has newer stays. Interrupted, the same command goes on.`
+	return `Use this command after Redis has lost all data. Start the edges, with or without their data directories, and connect to
+one that has redis.writer. Numbers are restored first, then the cutover state that edges need to take calls, then orders,
+plans and approvals. Newer data in Redis or on an edge is kept. If the restore is interrupted, run the same command again.`
 }
 
 // Run checks the whole file before anything is written.
@@ -58,14 +58,14 @@ func (c *restoreCmd) Run(ctx context.Context, d *desk) error {
 	if !c.Yes {
 		r.drawPlan(d.paper(d.Err, r))
 	}
-	if err := d.sure(c.Yes, fmt.Sprintf("Restore it to the store of %s? What is newer there stays.", edge.Edge())); err != nil {
+	if err := d.sure(c.Yes, fmt.Sprintf("Restore this backup through %s? Newer data in Redis is kept.", edge.Edge())); err != nil {
 		return err
 	}
 	if err := r.run(ctx); err != nil {
-		return fmt.Errorf("%w; the same command goes on with it", err)
+		return fmt.Errorf("%w; run the same command again to resume the restore", err)
 	}
 	if err := r.history(ctx); err != nil {
-		return fmt.Errorf("everything but the history of number records is restored: %w; run the same command again, at an edge of this release", err)
+		return fmt.Errorf("restored everything except the number history: %w; run the same command again against an edge that runs this release", err)
 	}
 	if err := d.show(r, r.drawOutcome); err != nil {
 		return err
@@ -110,12 +110,12 @@ func (r *restoring) drawPlan(p *paper) {
 			case turn.At.After(now) && next == "":
 				next = turn.Authority.String() + " at " + instant(turn.At)
 			case turn.At.After(r.b.At) && !turn.At.After(now):
-				passed = cell{"its instant " + instant(turn.At) + " has passed since the backup, and counts; if it was cancelled or moved after that: cutoverctl rollback " + string(live.ID), wary}
+				passed = cell{"the flip at " + instant(turn.At) + " has passed since the backup and will be applied; if it was canceled or moved after the backup, run: cutoverctl rollback " + string(live.ID), wary}
 			}
 		}
 		rows = append(rows, []any{live.ID, live.Count, live.At(now), next, passed})
 	}
-	p.table([]string{"CUTOVER", "NUMBERS", "HELD BY", "NEXT", ""}, rows)
+	p.table([]string{"CUTOVER", "NUMBERS", "ROUTED TO", "NEXT", ""}, rows)
 }
 
 // Bounds of what is sent at once.
@@ -255,21 +255,21 @@ func (r *restoring) ready(ctx context.Context) error {
 const mostDiffering = 100
 
 func (r *restoring) drawOutcome(p *paper) {
-	p.line("%s written, %d kept that were newer; %s written, %d kept", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
+	p.line("%s written, %d newer kept; %s written, %d kept", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
 	if r.History > 0 {
-		p.line("%s added to the history of number records", count(r.History, "change"))
+		p.line("%s added to the number history", count(r.History, "change"))
 	}
 	for i, x := range r.Differ {
 		if i == mostDiffering {
-			p.line("%s", p.in(bad, fmt.Sprintf("and %d more; --json has them all", len(r.Differ)-i)))
+			p.line("%s", p.in(bad, fmt.Sprintf("%d more not shown; use --json to list all", len(r.Differ)-i)))
 			break
 		}
-		p.line("%s", p.in(bad, fmt.Sprintf("%s is held by %s here, and was held by %s in the backup", x.PublicNumber, x.Here, x.Backup)))
+		p.line("%s", p.in(bad, fmt.Sprintf("%s is routed to %s, but the backup has %s", x.PublicNumber, x.Here, x.Backup)))
 	}
 	if len(r.Differ) > 0 {
-		p.line("%s", p.in(wary, "their records here are newer than the backup; a cutover gives them to the other side: cutoverctl plan --help"))
+		p.line("%s", p.in(wary, "These records are newer than the backup and were kept. To change their routing, run: cutoverctl switch NUMBER --to SIDE --reason REASON"))
 	}
 	if r.NotReady != "" {
-		p.line("%s", p.in(wary, "this edge takes no calls yet: "+r.NotReady))
+		p.line("%s", p.in(wary, "This edge is not taking calls yet: "+r.NotReady))
 	}
 }

@@ -18,7 +18,7 @@ func drawSides(p *paper, of []admin.FleetEdge) {
 		rows = append(rows, []any{cell{s.Side, failed.shade}, s.Answered, s.Busy, failed, dark})
 	}
 	if len(rows) > 0 {
-		p.table([]string{"LAST MINUTE", "ANSWERED", "BUSY", "FAILED", "DARK"}, rows)
+		p.table([]string{"LAST MINUTE", "ANSWERED", "BUSY", "FAILED", "OUTAGE"}, rows)
 		p.line("")
 	}
 }
@@ -46,7 +46,7 @@ func sidesOf(edges []admin.FleetEdge) (all []admin.SideCalls) {
 func darkened(state cell, calls []admin.SideCalls) cell {
 	for _, c := range calls {
 		if c.Dark != "" {
-			state = cell{state.text + ", " + c.Side + " dark", bad}
+			state = cell{state.text + ", " + c.Side + " down", bad}
 		}
 	}
 	return state

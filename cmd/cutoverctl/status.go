@@ -7,8 +7,8 @@ import (
 )
 
 type statusCmd struct {
-	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"A cutover instead of the edge; with --watch, only this one."`
-	Watch   bool   `short:"w" help:"A live board: what is safe or wrong, countdown, calls answered and failed on both sides, edges."`
+	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"Show this cutover instead of the edge."`
+	Watch   bool   `short:"w" help:"Show a live dashboard with alerts, the countdown, call counts for both sides and edge health."`
 }
 
 // overview is what status shows.
@@ -59,14 +59,14 @@ func (c *statusCmd) Run(ctx context.Context, d *desk) error {
 
 func (o overview) draw(p *paper) {
 	drawSides(p, []admin.FleetEdge{{Edge: o.Edge, Calls: o.Calls}})
-	p.pairs("edge", cell{o.Edge, bold}, "state", o.state(), "version", o.Version, "since", instant(o.Started),
-		"calls", count(o.Dialogs, "dialog")+", "+count(o.InFlight, "INVITE")+" without an answer, "+count(o.Held, "call")+" held for the clock",
-		"numbers", count(o.Numbers, "number")+", confirmed "+ago(o.TableAge), "clock", "within "+seconds(o.ClockError))
+	p.pairs("edge", cell{o.Edge, bold}, "state", o.state(), "version", o.Version, "started", instant(o.Started),
+		"calls", count(o.Dialogs, "dialog")+", "+count(o.InFlight, "INVITE")+" pending, "+count(o.Held, "call")+" held for clock uncertainty",
+		"numbers", count(o.Numbers, "number")+", last synced "+ago(o.TableAge), "clock", "accurate to "+seconds(o.ClockError))
 	if o.RecordsLost > 0 || o.RecordsFailed != "" {
 		p.pairs("records", cell{count(int(o.RecordsLost), "record") + " lost " + o.RecordsFailed, bad})
 	}
 	if o.Panics > 0 {
-		p.pairs("panics", cell{count(int(o.Panics), "panic") + "; the log has their stacks", bad})
+		p.pairs("panics", cell{count(int(o.Panics), "panic") + "; see the log for stack traces", bad})
 	}
 	for _, r := range o.Reasons {
 		p.line("%s", p.in(bad, r.Because+": "+orElse(r.Detail, "no detail")))
@@ -75,10 +75,10 @@ func (o overview) draw(p *paper) {
 		p.line("%s", p.in(wary, r.Because+": "+orElse(r.Detail, "no detail")))
 	}
 	for _, c := range o.UnknownCallers {
-		p.line("%s", p.in(wary, "unknown_caller: "+c.Source+" matches no trunk, so its calls are not taken; if it is a carrier of yours: cutoverctl limits"))
+		p.line("%s", p.in(wary, "unknown_caller: "+c.Source+" matches no trunk, so its calls are not accepted; if it is your carrier, run cutoverctl limits for the trunk entry to add"))
 	}
 	for i := range o.Leaving {
-		p.line("%s", p.in(bad, "leaving: "+o.Leaving[i].PortOut.Says))
+		p.line("%s", p.in(bad, "port-out: "+o.Leaving[i].PortOut.Says))
 	}
 	if len(o.Overrides) > 0 {
 		p.line("")

@@ -9,8 +9,8 @@ import (
 
 // storeCmd groups what concerns the shared store.
 type storeCmd struct {
-	Status storeStatusCmd `cmd:"" default:"1" help:"Where the chain of revisions stands."`
-	Init   storeInitCmd   `cmd:"" help:"Begin a chain on a store that never had one."`
+	Status storeStatusCmd `cmd:"" default:"1" help:"Show the cutover state in Redis, including its generation and current revision."`
+	Init   storeInitCmd   `cmd:"" help:"Initialize Redis for a new site."`
 }
 
 type storeStatusCmd struct{}
@@ -29,20 +29,20 @@ func (c *storeStatusCmd) Run(ctx context.Context, d *desk) error {
 }
 
 func drawChain(p *paper, x *admin.Chain) {
-	state := cell{"recovered", good}
+	state := cell{"ready", good}
 	switch {
 	case x.Empty:
-		state = cell{"empty; if there never was a chain: cutoverctl store init --reason \"the first start\"", wary}
+		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"first start\"", wary}
 	case !x.Recovered:
-		state = cell{"not recovered: nothing is decided", bad}
+		state = cell{"not recovered; cutovers cannot be changed", bad}
 	}
 	committed := "none"
 	if x.Committed != nil {
 		committed = drawRevision(x.Committed)
 	}
-	p.pairs("chain", state, "generation", x.Generation, "store time", instant(x.Now), "committed", committed, "replicas", x.Replicas)
+	p.pairs("state", state, "generation", x.Generation, "Redis time", instant(x.Now), "committed", committed, "replicas", x.Replicas)
 	if w := x.Pending; w != nil {
-		p.line("%s", p.in(wary, "pending "+drawRevision(&w.RevisionRef)+" by "+w.Proposer+", until "+instant(w.Deadline)+", waits for "+join(w.Waiting)))
+		p.line("%s", p.in(wary, "pending "+drawRevision(&w.RevisionRef)+" by "+w.Proposer+", expires "+instant(w.Deadline)+", waiting for "+join(w.Waiting)))
 	}
 	for _, b := range x.Blocked {
 		p.line("%s", p.in(bad, b))
@@ -52,8 +52,8 @@ func drawChain(p *paper, x *admin.Chain) {
 func join(all []string) string { return strings.Join(all, " ") }
 
 type storeInitCmd struct {
-	Reason string `required:"" placeholder:"REASON" help:"For the journal."`
-	Yes    bool   `short:"y" help:"Do not ask."`
+	Reason string `required:"" placeholder:"REASON" help:"Reason to record in the journal."`
+	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 
 // Run shows where the chain stands and asks before a new one begins.
@@ -66,14 +66,14 @@ func (c *storeInitCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if !c.Yes {
+	if !c.Yes && !x.Empty {
 		drawChain(d.paper(d.Err, x), &x)
 	}
-	if err := d.sure(c.Yes, "Begin a new chain? If this store has lost one, edges may then disagree about who holds a number."); err != nil {
+	if err := d.sure(c.Yes, "Initialize Redis? Do this only for a new site. If Redis lost its data, initializing it can make edges route the same number differently."); err != nil {
 		return err
 	}
 	if x, err = edge.InitChain(ctx, admin.Starting{Reason: c.Reason, Confirm: true}); err != nil {
 		return err
 	}
-	return d.show(x, func(p *paper) { drawChain(p, &x) })
+	return d.show(x, func(p *paper) { p.line("%s", p.in(good, "Redis is initialized.")) })
 }

@@ -10,19 +10,19 @@ import (
 )
 
 type switchCmd struct {
-	Numbers  []string `arg:"" optional:"" name:"number" placeholder:"NUMBER" help:"Numbers and ranges."`
-	From     string   `placeholder:"FILE" help:"Read numbers from a list or a spreadsheet; - is standard input."`
-	Customer string   `placeholder:"CUSTOMER" help:"Switch all numbers of a customer."`
-	To       string   `required:"" enum:"speakops,legacy" placeholder:"SIDE" help:"Where calls go afterward: speakops or legacy."`
-	At       string   `placeholder:"TIME" help:"When, such as '22:00 America/Chicago'. Default: as soon as it is approved."`
+	Numbers  []string `arg:"" optional:"" name:"number" placeholder:"NUMBER" help:"Numbers and ranges to switch."`
+	From     string   `placeholder:"FILE" help:"Read numbers from a text file or spreadsheet, or - for standard input."`
+	Customer string   `placeholder:"CUSTOMER" help:"Switch all of this customer's numbers."`
+	To       string   `required:"" enum:"speakops,legacy" placeholder:"SIDE" help:"Side to route calls to: speakops or legacy."`
+	At       string   `placeholder:"TIME" help:"Time of the switch, such as '22:00 America/Chicago' (default: on approval)."`
 	requestFlags
 	input.Flags
 }
 
 // Help implements kong.HelpProvider.
 func (c *switchCmd) Help() string {
-	return `Plans, lints and rehearses the change, and prints the command for the approver, whose approval arms it.
-Without the two-person rule it is armed at once. porting_state does not change. Cancel or roll it back like any cutover.
+	return `Plans, lints and rehearses the switch, then prints the command that approves and arms it. If the two-person rule is off,
+it is armed immediately. porting_state does not change. You can cancel or roll back a switch like any other cutover.
 
     cutoverctl switch +12025550100 --to speakops --at "22:00 America/Chicago" --reason "pilot"`
 }
@@ -31,9 +31,9 @@ Without the two-person rule it is armed at once. porting_state does not change. 
 func (c *switchCmd) Run(ctx context.Context, d *desk) error {
 	switch {
 	case len(c.Numbers) == 0 && c.From == "" && c.Customer == "":
-		return badUsage{errors.New("name the numbers to switch, or use --from FILE or --customer")}
+		return badUsage{errors.New("specify the numbers to switch, --from FILE or --customer")}
 	case c.Reason == "":
-		return badUsage{errors.New("--reason is required; the approver and the journal see it")}
+		return badUsage{errors.New("--reason is required; it is shown to the approver and recorded in the journal")}
 	}
 	edge, err := d.edge()
 	if err != nil {
@@ -54,7 +54,7 @@ func (c *switchCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	if planned.Skipped > 0 {
-		fmt.Fprintf(d.Err, "Leaving out %s that %s already serves.\n", count(planned.Skipped, "number"), c.To)
+		fmt.Fprintf(d.Err, "Skipping %s already routed to %s.\n", count(planned.Skipped, "number"), c.To)
 	}
 	return d.requestApproval(ctx, []string{planned.Cutover.Cutover}, c.requestFlags)
 }

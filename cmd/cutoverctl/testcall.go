@@ -16,46 +16,46 @@ import (
 const exitSound = 6
 
 type testcallCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"What is dialled, as this trunk's upstream would write it: +12025550100, or an extension of a test line."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Number to dial, in the format that the trunk's carrier sends: +12025550100, or a test line extension."`
 
-	Via       string     `required:"" placeholder:"HOST:PORT" help:"The edge, where it takes SIP (port ${sip_port}; over TLS ${sips_port})."`
-	Transport string     `enum:"udp,tcp,tls" default:"udp" placeholder:"HOW" help:"udp, tcp, tls (${default})."`
-	CA        string     `name:"ca" type:"existingfile" group:"Signalling" placeholder:"FILE" help:"Whom to trust over TLS (this machine's authorities)."`
-	Cert      string     `type:"existingfile" group:"Signalling" placeholder:"FILE" help:"Our certificate, for trunks with tls_subject."`
-	Key       string     `type:"existingfile" group:"Signalling" placeholder:"FILE" help:"Its key."`
-	Server    string     `name:"server-name" group:"Signalling" placeholder:"NAME" help:"The name in the edge's certificate (that of --via)."`
-	Local     netip.Addr `group:"Signalling" placeholder:"ADDRESS" help:"Of this host, to call from: trunks are known by their sources."`
-	User      string     `group:"Signalling" placeholder:"NAME" help:"For a trunk with a password."`
-	Password  string     `env:"TESTCALL_PASSWORD" group:"Signalling" placeholder:"PASSWORD" help:"Better in TESTCALL_PASSWORD: a command line can be read by others."`
+	Via       string     `required:"" placeholder:"HOST:PORT" help:"SIP address of the edge (default port: ${sip_port}, or ${sips_port} for TLS)."`
+	Transport string     `enum:"udp,tcp,tls" default:"udp" placeholder:"TRANSPORT" help:"SIP transport: udp, tcp or tls (default: ${default})."`
+	CA        string     `name:"ca" type:"existingfile" group:"Signaling" placeholder:"FILE" help:"CA certificate for verifying the edge (default: system roots)."`
+	Cert      string     `type:"existingfile" group:"Signaling" placeholder:"FILE" help:"Client certificate, for trunks with tls_subject."`
+	Key       string     `type:"existingfile" group:"Signaling" placeholder:"FILE" help:"Private key for --cert."`
+	Server    string     `name:"server-name" group:"Signaling" placeholder:"NAME" help:"Name to expect in the edge's certificate (default: the host in --via)."`
+	Local     netip.Addr `group:"Signaling" placeholder:"ADDRESS" help:"Local IP address to call from. The edge identifies trunks by source address."`
+	User      string     `group:"Signaling" placeholder:"NAME" help:"Username, for trunks that require digest authentication."`
+	Password  string     `env:"TESTCALL_PASSWORD" group:"Signaling" placeholder:"PASSWORD" help:"Password for --user. Prefer the environment variable, because other users can see command lines."`
 
-	From     string            `default:"+12025550199" placeholder:"NUMBER" help:"The caller (${default})."`
-	Domain   string            `group:"Signalling" placeholder:"HOST" help:"Host part of what is dialled (the edge's address)."`
-	Override string            `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force legacy or speakops for this call, by X-SpeakOps-Route; the trunk needs trust.test_override."`
-	Header   map[string]string `group:"Signalling" placeholder:"NAME=VALUE" help:"One more header line; may be given again."`
-	Ring     time.Duration     `default:"30s" placeholder:"TIME" help:"How long to wait for an answer before giving up (${default})."`
-	Talk     time.Duration     `default:"4s" placeholder:"TIME" help:"How long to talk and listen (${default})."`
+	From     string            `default:"+12025550199" placeholder:"NUMBER" help:"Calling number (default: ${default})."`
+	Domain   string            `group:"Signaling" placeholder:"HOST" help:"Host part of the Request-URI (default: the edge's address)."`
+	Override string            `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force the call to legacy or speakops with the X-SpeakOps-Route header. Requires trust.test_override on the trunk."`
+	Header   map[string]string `group:"Signaling" placeholder:"NAME=VALUE" help:"Add a SIP header. Can be repeated."`
+	Ring     time.Duration     `default:"30s" placeholder:"TIME" help:"Time to wait for an answer (default: ${default})."`
+	Talk     time.Duration     `default:"4s" placeholder:"TIME" help:"Call duration after answer (default: ${default})."`
 
-	Codec     string     `enum:"PCMU,PCMA,pcmu,pcma," default:"" group:"Sound" placeholder:"NAME" help:"PCMU or PCMA alone (both are offered)."`
-	SRTP      bool       `name:"srtp" group:"Sound" help:"Encrypt the media, with keys in SDP (SDES)."`
-	DTMF      string     `name:"dtmf" group:"Sound" placeholder:"DIGITS" help:"Press these after 1.5 s, as telephone events (RFC 4733)."`
-	Advertise netip.Addr `group:"Sound" placeholder:"ADDRESS" help:"Written into our SDP, where it is not the address we call from."`
-	Silent    bool       `group:"Sound" help:"Send no media at all, as a broken phone does."`
+	Codec     string     `enum:"PCMU,PCMA,pcmu,pcma," default:"" group:"Audio" placeholder:"NAME" help:"Offer only PCMU or PCMA (default: both)."`
+	SRTP      bool       `name:"srtp" group:"Audio" help:"Encrypt media with SRTP, using SDES keys."`
+	DTMF      string     `name:"dtmf" group:"Audio" placeholder:"DIGITS" help:"Send these digits as RFC 4733 events after 1.5 seconds."`
+	Advertise netip.Addr `group:"Audio" placeholder:"ADDRESS" help:"Media address to advertise in SDP (default: the local address)."`
+	Silent    bool       `group:"Audio" help:"Send no media, to simulate one-way audio."`
 
-	Code     string        `name:"expect-code" group:"Expectations" placeholder:"CODE" help:"The final response: 486, 4xx (2xx)."`
-	Side     string        `name:"expect-side" enum:"legacy,speakops,none," default:"" group:"Expectations" placeholder:"SIDE" help:"Who carries it: legacy, speakops, none."`
-	Because  string        `name:"expect-because" group:"Expectations" placeholder:"WORD" help:"Why it was decided so."`
-	Gateway  string        `name:"expect-gateway" group:"Expectations" placeholder:"GATEWAY" help:"Which gateway takes it."`
-	Tone     int           `name:"expect-tone" group:"Expectations" placeholder:"HERTZ" help:"A tone that is heard (1004 of a milliwatt line)."`
-	Echo     bool          `name:"expect-echo" group:"Expectations" help:"Our own tone comes back."`
-	Digits   bool          `name:"expect-dtmf" group:"Expectations" help:"The digits of --dtmf come back."`
-	MaxLoss  float64       `default:"1" group:"Expectations" placeholder:"PERCENT" help:"Of lost packets, either way (${default})."`
-	MaxJit   time.Duration `name:"max-jitter" default:"30ms" group:"Expectations" placeholder:"TIME" help:"Mean, of what is heard (${default})."`
-	MinMOS   float64       `name:"min-mos" default:"0" group:"Expectations" placeholder:"SCORE" help:"Of what is heard, 1 to 4.4."`
-	MaxDelay time.Duration `group:"Expectations" placeholder:"TIME" help:"Post-dial: until it rings."`
+	Code     string        `name:"expect-code" group:"Expectations" placeholder:"CODE" help:"Expect this final response, such as 486 or 4xx (default: 2xx)."`
+	Side     string        `name:"expect-side" enum:"legacy,speakops,none," default:"" group:"Expectations" placeholder:"SIDE" help:"Expect the call to be routed to legacy, speakops or none."`
+	Because  string        `name:"expect-because" group:"Expectations" placeholder:"WORD" help:"Expect this routing reason."`
+	Gateway  string        `name:"expect-gateway" group:"Expectations" placeholder:"GATEWAY" help:"Expect this gateway to handle the call."`
+	Tone     int           `name:"expect-tone" group:"Expectations" placeholder:"HERTZ" help:"Expect a tone at this frequency, such as 1004 for a milliwatt line."`
+	Echo     bool          `name:"expect-echo" group:"Expectations" help:"Expect the test tone to be echoed."`
+	Digits   bool          `name:"expect-dtmf" group:"Expectations" help:"Expect the --dtmf digits to be echoed."`
+	MaxLoss  float64       `default:"1" group:"Expectations" placeholder:"PERCENT" help:"Maximum packet loss in either direction (default: ${default})."`
+	MaxJit   time.Duration `name:"max-jitter" default:"30ms" group:"Expectations" placeholder:"TIME" help:"Maximum mean jitter of received audio (default: ${default})."`
+	MinMOS   float64       `name:"min-mos" default:"0" group:"Expectations" placeholder:"SCORE" help:"Minimum MOS of received audio, from 1 to 4.4."`
+	MaxDelay time.Duration `group:"Expectations" placeholder:"TIME" help:"Maximum post-dial delay."`
 
-	Count    int           `short:"c" default:"1" placeholder:"N" help:"So many calls, at most ${most_calls}."`
-	Every    time.Duration `default:"0s" placeholder:"TIME" help:"Begin one so often; 0s begins one when the last has ended."`
-	Messages bool          `short:"m" help:"Show what crossed the wire."`
+	Count    int           `short:"c" default:"1" placeholder:"N" help:"Number of calls to place, up to ${most_calls}."`
+	Every    time.Duration `default:"0s" placeholder:"TIME" help:"Interval between calls. With 0s, each call starts when the previous one ends."`
+	Messages bool          `short:"m" help:"Show the SIP messages."`
 }
 
 // maxSeries bounds a series, and atOnceSeries the calls of it that are up together.
@@ -66,21 +66,27 @@ const (
 
 // Help implements kong.HelpProvider.
 func (testcallCmd) Help() string {
-	return `Dials NUMBER through an edge as an upstream's trunk would, plays a tone that spells a number of its own once a second,
-presses --dtmf, listens, hangs up, and says what an upstream would have seen: who answered, how soon, and how both
-directions sound. What the other side hears of us is known where it sends RTCP, or echoes.
+	return `Calls NUMBER through an edge as a carrier trunk would. Once the call is answered, it plays a test tone with a unique
+marker every second, sends the --dtmf digits and hangs up. It reports who answered, the setup time and the audio quality in
+both directions. Outbound audio is measured only if the far end sends RTCP or echoes it.
 
-The edge must know this host as a trunk (trunks[].sources), and tells what it decided and why when that trunk has
-trust.diagnostics. Otherwise, with a --token, its admin API (--edge) is asked.
+This host must be listed in a trunk's sources (trunks[].sources). The routing decision is shown if that trunk has
+trust.diagnostics, or if you provide a token for the admin API (--token and --edge).
 
   cutoverctl testcall +12025550100 --via 203.0.113.10
   cutoverctl testcall +12025550100 --via 203.0.113.10 --override speakops --expect-side speakops --expect-echo
   cutoverctl testcall 1004 --via edge.example.com --transport tls --ca ca.crt --srtp --expect-tone 1004
   cutoverctl testcall +12025550100 --via 203.0.113.10 --count 20 --every 500ms --json | jq .summary
 
-Exit codes: 0 as expected; 1 the call did not go as expected (a refusal, another side, too slow); 2 bad command line;
-3 the edge cannot be reached, or says nothing; 6 the call went as expected, and sounded otherwise. Of a series, that of
-its worst call: 3, then 1, then 6.`
+Exit codes:
+
+  0  all expectations met
+  1  call rejected, routed to the wrong side or too slow
+  2  invalid command line
+  3  edge unreachable or not responding
+  6  call connected but failed an audio check
+
+With --count, the exit code is that of the worst call: 3, then 1, then 6.`
 }
 
 // Run implements the command.
@@ -93,7 +99,7 @@ func (c *testcallCmd) Run(ctx context.Context, d *desk) error {
 		return badUsage{err}
 	}
 	if c.Count < 1 || c.Count > maxSeries {
-		return badUsage{fmt.Errorf("--count is 1 to %d", maxSeries)}
+		return badUsage{fmt.Errorf("--count must be between 1 and %d", maxSeries)}
 	}
 	asks, err := d.asker()
 	if err != nil {
@@ -167,13 +173,13 @@ func (c *testcallCmd) call() (testcall.Call, error) {
 	}
 	for name, value := range c.Header {
 		if strings.ContainsAny(name+value, "\r\n") || name == "" {
-			return call, fmt.Errorf("--header %q is no header line", name)
+			return call, fmt.Errorf("invalid --header %q; use NAME=VALUE without line breaks", name)
 		}
 		call.Headers = append(call.Headers, testcall.Header{Name: name, Value: value})
 	}
 	if c.Transport != "tls" {
 		if c.CA+c.Cert+c.Key+c.Server != "" {
-			return call, errors.New("certificates belong to --transport tls")
+			return call, errors.New("--ca, --cert, --key and --server-name require --transport tls")
 		}
 		return call, nil
 	}

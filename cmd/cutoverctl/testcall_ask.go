@@ -29,7 +29,7 @@ func (d *desk) asker() (asker, error) {
 	return func(ctx context.Context, r *testcall.Report) {
 		one, err := recordedCall(ctx, edge.Calls, r)
 		if err != nil {
-			r.Problems = append(r.Problems, "the admin API does not say what was decided: "+err.Error())
+			r.Problems = append(r.Problems, "cannot get the routing decision from the admin API: "+err.Error())
 			return
 		}
 		if one != nil {

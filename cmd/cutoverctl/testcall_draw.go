@@ -12,19 +12,19 @@ func drawTestcall(p *paper, t *tested, messages bool) {
 	r := t.Report
 	p.line("%s through %s (%s): %s", p.in(bold, r.To), p.in(plain, r.Edge), r.Transport, p.in(outcomeShade(t), outcomeOf(t)))
 	if d := r.Decision; d != nil {
-		text := orElse(d.RoutingAuthority, "none") + ", because " + orElse(d.Because, "(not told)")
-		for _, of := range [][2]string{{"route", d.Route}, {"gateway", d.Gateway}, {"revision", d.Revision}, {"call", d.Call}} {
+		text := orElse(d.RoutingAuthority, "none") + ", reason " + orElse(d.Because, "(not reported)")
+		for _, of := range [][2]string{{"route", d.Route}, {"gateway", d.Gateway}, {"call", d.Call}} {
 			if of[1] != "" {
 				text += "; " + of[0] + " " + of[1]
 			}
 		}
-		p.line("  decided  %s", p.in(plain, text))
+		p.line("  routing  %s", p.in(plain, text))
 	} else if t.failed == nil {
-		p.line("  decided  %s", p.in(faint, "(not told: trust.diagnostics of the trunk, or a --token, would)"))
+		p.line("  routing  %s", p.in(faint, "(not reported; set trust.diagnostics on the trunk, or add --token)"))
 	}
 	if r.Answered() {
 		p.line("  answered by  %s  %s", p.in(plain, orElse(r.By.Contact, "(no Contact)")), p.in(faint, strings.TrimSpace(r.By.Server+"  "+r.By.Session)))
-		p.line("  rang after %s, answered after %s, talked %s, hung up by the %s", r.PostDialDelay, r.Setup, time.Duration(r.Talked).Round(10*time.Millisecond), r.HungUpBy)
+		p.line("  rang after %s, answered after %s, lasted %s, ended by the %s", r.PostDialDelay, r.Setup, time.Duration(r.Talked).Round(10*time.Millisecond), r.HungUpBy)
 	} else if r.Code != 0 {
 		p.line("  after %s", r.Setup)
 	}
@@ -44,7 +44,7 @@ func drawTestcall(p *paper, t *tested, messages bool) {
 		p.line("%s", p.in(bad, w))
 	}
 	if t.Passed {
-		p.line("%s", p.in(good, "as expected"))
+		p.line("%s", p.in(good, "all expectations met"))
 	}
 }
 
@@ -78,35 +78,35 @@ func drawMedia(p *paper, m *testcall.Media) {
 	}
 	p.line("  media    %s <-> %s  %s", m.Ours, p.in(plain, orElse(m.From, m.Theirs)), p.in(faint, how))
 	h := &m.Heard
-	heard := []any{"we hear", h.Packets, h.Lost, percent(h.Loss), h.Jitter, "-", "nothing"}
+	heard := []any{"received", h.Packets, h.Lost, percent(h.Loss), h.Jitter, "-", "no media"}
 	if h.MOS > 0 {
 		heard[5] = fmt.Sprintf("%.2f", h.MOS)
 	}
 	if h.Packets > 0 {
-		heard[6] = fmt.Sprintf("sound %s of the time", percent(h.Sound))
+		heard[6] = fmt.Sprintf("audio present %s of the time", percent(h.Sound))
 	}
-	sent := []any{"they hear", m.Sent.Packets, "-", "-", "-", "-", "they do not report"}
+	sent := []any{"sent", m.Sent.Packets, "-", "-", "-", "-", "no RTCP from the far end"}
 	switch far := m.Sent.Far; {
 	case far != nil:
-		sent = []any{"they hear", m.Sent.Packets, far.Lost, percent(far.Loss), far.Jitter, "-", "as they report"}
+		sent = []any{"sent", m.Sent.Packets, far.Lost, percent(far.Loss), far.Jitter, "-", "reported by RTCP"}
 	case m.Echo != nil:
-		sent[6] = "our tone comes back"
+		sent[6] = "test tone echoed"
 	case m.Sent.RTCP:
-		sent[6] = "they report nothing of us"
+		sent[6] = "RTCP has no report on this stream"
 	}
 	p.table([]string{"  ", "PACKETS", "LOST", "LOSS", "JITTER", "MOS", ""}, [][]any{append([]any{"  " + heard[0].(string)}, heard[1:]...), append([]any{"  " + sent[0].(string)}, sent[1:]...)})
 	if m.RoundTrip > 0 {
 		p.line("  round trip %s", m.RoundTrip)
 	}
 	if e := m.Echo; e != nil {
-		p.line("  our tone came back, %d of %d marks, after %s", e.Marks, e.Of, e.Delay)
+		p.line("  test tone echoed: %d of %d markers, delay %s", e.Marks, e.Of, e.Delay)
 	}
 	if t := m.Tone; t != nil {
-		p.line("  a tone of %d Hz was heard, %.1f dBm0, %s of the time", t.Hertz, t.Level, percent(t.Share))
+		p.line("  %d Hz tone detected at %.1f dBm0, %s of the time", t.Hertz, t.Level, percent(t.Share))
 	}
 	if d := &m.DTMF; d.Pressed+d.Told+d.Dialled != "" {
-		p.line("  digits pressed %s; heard as events %s, as tones %s", orElse(d.Pressed, "none"), p.in(plain, orElse(d.Told, "none")), p.in(plain, orElse(d.Dialled, "none")))
+		p.line("  DTMF sent: %s; received as events: %s; received in-band: %s", orElse(d.Pressed, "none"), p.in(plain, orElse(d.Told, "none")), p.in(plain, orElse(d.Dialled, "none")))
 	}
 }
 
-func percent(share float64) string { return fmt.Sprintf("%.1f %%", 100*share) }
+func percent(share float64) string { return fmt.Sprintf("%.1f%%", 100*share) }

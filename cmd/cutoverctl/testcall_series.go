@@ -144,7 +144,7 @@ func drawSeries(p *paper, s *series) {
 			side, gateway = d.RoutingAuthority, d.Gateway
 		}
 		if m := t.Media; m != nil {
-			heard = m.Heard.Jitter.String() + " jitter, " + percent(m.Heard.Loss) + " lost"
+			heard = m.Heard.Jitter.String() + " jitter, " + percent(m.Heard.Loss) + " loss"
 		}
 		wrong := ""
 		for _, w := range append(append([]string{}, t.Wrong...), t.Sounds...) {
@@ -152,12 +152,12 @@ func drawSeries(p *paper, s *series) {
 		}
 		rows = append(rows, []any{instant(t.Begun), cell{outcomeOf(&t), outcomeShade(&t)}, side, gateway, t.PostDialDelay, heard, cell{wrong, bad}})
 	}
-	p.table([]string{"BEGUN", "OUTCOME", "SIDE", "GATEWAY", "RANG AFTER", "HEARD", "WRONG"}, rows)
+	p.table([]string{"STARTED", "OUTCOME", "SIDE", "GATEWAY", "POST-DIAL DELAY", "AUDIO", "PROBLEM"}, rows)
 	x := &s.Summary
 	shade := good
 	if x.Passed < x.Calls {
 		shade = bad
 	}
-	p.line("%s; rang after %s (median), %s (95th percentile); %d of %d packets lost", p.in(shade, count(x.Passed, "call")+" of "+count(x.Calls, "call")+" as expected"),
+	p.line("%s; post-dial delay %s (median), %s (95th percentile); %d of %d packets lost", p.in(shade, drawCount(x.Passed)+" of "+count(x.Calls, "call")+" passed"),
 		x.PDD, x.PDD95, x.Lost, x.Lost+x.Heard)
 }

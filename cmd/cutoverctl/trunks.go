@@ -25,7 +25,7 @@ func (c *trunksCmd) Run(ctx context.Context, d *desk) error {
 			}
 			rows = append(rows, []any{t.Trunk, t.Profile, used(t.Up, t.Concurrent), rate(t), known})
 		}
-		p.table([]string{"TRUNK", "PROFILE", "CALLS", "CALLS/S", "KNOWN BY"}, rows)
+		p.table([]string{"TRUNK", "PROFILE", "CALLS", "CALLS/S", "SOURCES"}, rows)
 		p.nextPage(list.Paging)
 	})
 }
@@ -49,5 +49,5 @@ func rate(t admin.Trunk) string {
 	if t.CPS == 0 {
 		return "no limit"
 	}
-	return fmt.Sprintf("at most %g, %d at once", t.CPS, t.Burst)
+	return fmt.Sprintf("limit %g, burst %d", t.CPS, t.Burst)
 }

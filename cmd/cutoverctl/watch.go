@@ -16,10 +16,10 @@ import (
 // the edge's events, and looked at anyway every second.
 func watch(ctx context.Context, d *desk, cutover string) error {
 	if d.JSON {
-		return badUsage{errors.New("--watch is for people; programs listen to /v1/events")}
+		return badUsage{errors.New("--watch cannot be combined with --json; for machine-readable updates, use the /v1/events API")}
 	}
 	if !terminal(d.Out) {
-		return badUsage{errors.New("--watch wants a terminal; without one, ask status or cutovers again and again")}
+		return badUsage{errors.New("--watch requires a terminal; in scripts, poll cutoverctl status or cutoverctl cutovers")}
 	}
 	edge, err := d.edge()
 	if err != nil {

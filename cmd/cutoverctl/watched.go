@@ -16,10 +16,10 @@ func drawWatch(p *paper, x *admin.Cutover) {
 	} else {
 		p.line("%s (since %s)", p.in(shades[finding.Class], finding.Text), instant(w.Since))
 	}
-	p.line("  calls before  %s", watchedCalls(w.Before))
-	p.line("  calls since   %s", watchedCalls(w.After))
+	p.line("  before the flip  %s", watchedCalls(w.Before))
+	p.line("  since the flip   %s", watchedCalls(w.After))
 	for _, t := range w.Tests {
-		text := fmt.Sprintf("%d test calls, %d failed", t.Calls, t.Failed)
+		text := fmt.Sprintf("%s, %d failed", count(t.Calls, "test call"), t.Failed)
 		if t.Uncalled != "" {
 			text = "no test calls: " + t.Uncalled
 		}
@@ -39,17 +39,17 @@ func watchedCalls(c admin.WatchedCalls) string {
 
 // byCarrier says where the test calls of an edge went that it places by a carrier.
 func byCarrier(c *admin.CarrierTests) string {
-	text := fmt.Sprintf("test calls by %s: %d came here and got through", c.Carrier, c.Here)
+	text := fmt.Sprintf("test calls through %s: %d reached the edge and connected", c.Carrier, c.Here)
 	for _, x := range []struct {
 		n    int
 		what string
-	}{{c.Failed, "came here and failed"}, {c.Elsewhere, "went elsewhere"}, {c.Uncarried, "not carried by it"}, {c.Unclear, "unclear"}} {
+	}{{c.Failed, "reached the edge and failed"}, {c.Elsewhere, "routed elsewhere"}, {c.Uncarried, "not completed by the carrier"}, {c.Unclear, "unclear"}} {
 		if x.n > 0 {
 			text += fmt.Sprintf(", %d %s", x.n, x.what)
 		}
 	}
 	if c.Last != "" {
-		text += "; last trouble: " + c.Last
+		text += "; last error: " + c.Last
 	}
 	if c.Uncalled != "" {
 		text += "; not placed: " + c.Uncalled

@@ -56,7 +56,7 @@ type snapshot struct {
 // Backup implements admin.Backups.
 func (svc *Service) Backup(ctx context.Context) (func(context.Context, io.Writer) error, error) {
 	if !svc.o.Loaded() {
-		return nil, admin.NewProblem(http.StatusServiceUnavailable, "not_loaded", "this edge has not read every number yet; ask again, or another edge")
+		return nil, admin.NewProblem(http.StatusServiceUnavailable, "not_loaded", "this edge is still loading numbers; try again, or use another edge")
 	}
 	const tries = 5 // a revision may come into force meanwhile
 	for range tries {
@@ -68,7 +68,7 @@ func (svc *Service) Backup(ctx context.Context) (func(context.Context, io.Writer
 			return func(ctx context.Context, to io.Writer) error { return svc.write(ctx, to, s) }, nil
 		}
 	}
-	return nil, admin.NewProblem(http.StatusServiceUnavailable, "busy", "cutovers are being changed all the time; ask again in a moment")
+	return nil, admin.NewProblem(http.StatusServiceUnavailable, "busy", "cutovers kept changing during the backup; try again in a moment")
 }
 
 func (svc *Service) snapshot(ctx context.Context) (s *snapshot, steady bool, err error) {
@@ -77,7 +77,7 @@ func (svc *Service) snapshot(ctx context.Context) (s *snapshot, steady bool, err
 		return nil, false, err
 	}
 	if !before.Recovered || before.Committed == nil {
-		return nil, false, admin.NewProblem(http.StatusServiceUnavailable, "no_chain", "the store has no chain of revisions at the moment, so nobody can say who holds which number; see cutoverctl store")
+		return nil, false, admin.NewProblem(http.StatusServiceUnavailable, "no_chain", "cannot back up: the cutover state in Redis is not initialized or has not recovered; run cutoverctl store for details")
 	}
 	s = &snapshot{head: Head{Version: Version, At: before.Now.UTC(), Edge: svc.o.Runner.Self(), Numbers: svc.o.Table.Len(),
 		Generation: before.Generation.Number, Committed: before.Committed, Journal: before.Head.String()}}

@@ -139,7 +139,7 @@ func ReadHistory(r io.Reader, yield func(page map[string]string) error) error {
 func read(r io.Reader, number func([]byte) error, history func(map[string]string) error) (*Contents, error) {
 	packed, err := gzip.NewReader(bufio.NewReader(r))
 	if err != nil {
-		return nil, errors.New("it is no backup of cutoverctl")
+		return nil, errors.New("not a cutoverctl backup")
 	}
 	lines := bufio.NewScanner(packed)
 	lines.Buffer(make([]byte, 64<<10), maxLine)
@@ -148,9 +148,9 @@ func read(r io.Reader, number func([]byte) error, history func(map[string]string
 		return nil, cutShort(lines.Err())
 	}
 	if err := json.Unmarshal(lines.Bytes(), &c.Head); c.Version > Version {
-		return nil, fmt.Errorf("it was written by a newer version (format %d, and this program reads %d): restore it with that version", c.Version, Version)
+		return nil, fmt.Errorf("the backup uses format %d, but this version reads only up to format %d; restore it with the newer version that created it", c.Version, Version)
 	} else if err != nil || c.Version == 0 || c.Committed == nil {
-		return nil, errors.New("it is no backup of cutoverctl")
+		return nil, errors.New("not a cutoverctl backup")
 	}
 	for {
 		sum.Write(lines.Bytes())
@@ -170,10 +170,10 @@ func read(r io.Reader, number func([]byte) error, history func(map[string]string
 	counted := c.Found
 	counted.Entries += c.HistoryPages
 	if err != nil || end.SHA256 != hex.EncodeToString(sum.Sum(nil)) || end.End == nil || *end.End != counted {
-		return nil, errors.New("it is damaged: its checksum does not match")
+		return nil, errors.New("the backup is corrupt: checksum mismatch")
 	}
 	if lines.Scan() {
-		return nil, errors.New("it is damaged: something follows its end")
+		return nil, errors.New("the backup is corrupt: unexpected data after the end marker")
 	}
 	if err := lines.Err(); err != nil {
 		return nil, cutShort(err)
@@ -184,9 +184,9 @@ func read(r io.Reader, number func([]byte) error, history func(map[string]string
 // cutShort says why no line follows.
 func cutShort(err error) error {
 	if err == nil || errors.Is(err, io.ErrUnexpectedEOF) {
-		return errors.New("it is cut short: it was not written or copied whole")
+		return errors.New("the backup is truncated: it was not completely written or copied")
 	}
-	return fmt.Errorf("it is damaged: %w", err)
+	return fmt.Errorf("the backup is corrupt: %w", err)
 }
 
 func (c *Contents) readLine(line []byte, number func([]byte) error, history func(map[string]string) error) error {
@@ -213,10 +213,10 @@ func (c *Contents) readLine(line []byte, number func([]byte) error, history func
 			c.Documents = append(c.Documents, d)
 		}
 	default:
-		err = fmt.Errorf("%.40q is no line of one", line)
+		err = fmt.Errorf("unrecognized line %.40q", line)
 	}
 	if err != nil {
-		return fmt.Errorf("it is damaged: %w", err)
+		return fmt.Errorf("the backup is corrupt: %w", err)
 	}
 	return nil
 }
@@ -243,7 +243,7 @@ func readList(text []byte) (cutover.List, error) {
 	}
 	l, err := cutover.NewList(numbers)
 	if err == nil && l.ID() != line.List {
-		err = fmt.Errorf("list %.12s has other numbers", line.List)
+		err = fmt.Errorf("number list %.12s does not match its hash", line.List)
 	}
 	return l, err
 }
@@ -271,7 +271,7 @@ func Row(line []byte, holders map[routing.PublicNumber]routing.RoutingAuthority)
 	text, _, _ := bytes.Cut(line[min(from, len(line)):], []byte{'"'})
 	n, err := e164.Parse(text)
 	if err != nil {
-		return nil, fmt.Errorf("%.60q has no number: %w", line, err)
+		return nil, fmt.Errorf("%.60q has no valid phone number: %w", line, err)
 	}
 	holder, live := holders[n]
 	if !live {

@@ -151,11 +151,11 @@ func TestWhyABackupIsRefused(t *testing.T) {
 	for says, file := range map[string][]byte{
 		"newer version": again(t, text, func(s string) string { return strings.Replace(s, `"sipedge_backup":1`, `"sipedge_backup":2`, 1) }),
 		"checksum":      again(t, text, func(s string) string { return strings.Replace(s, `"revision": "9"`, `"revision": "8"`, 1) }),
-		"follows":       again(t, text, func(s string) string { return s + "{}\n" }),
-		"cut short": again(t, text, func(s string) string {
+		"after the end": again(t, text, func(s string) string { return s + "{}\n" }),
+		"truncated": again(t, text, func(s string) string {
 			return s[:strings.LastIndex(s, `{"end"`)]
 		}),
-		"no backup": []byte("public_number,routing_authority\n"),
+		"not a cutoverctl backup": []byte("public_number,routing_authority\n"),
 	} {
 		if _, err := Read(bytes.NewReader(file), nil); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("%s: %v", says, err)

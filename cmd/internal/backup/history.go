@@ -32,7 +32,7 @@ func (c *Contents) readHistory(line []byte, yield func(map[string]string) error)
 	}
 	var h historyLine
 	if err := json.Unmarshal(line, &h); err != nil {
-		return fmt.Errorf("it is damaged: %w", err)
+		return fmt.Errorf("the backup is corrupt: %w", err)
 	}
 	return yield(h.Numbers)
 }

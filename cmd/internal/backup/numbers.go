@@ -97,5 +97,5 @@ func differ(all []admin.DifferentSide, backup *routing.Number, here routing.Rout
 }
 
 func notAWriter() error {
-	return admin.NewProblem(http.StatusForbidden, "not_a_writer", "this edge has no redis.writer and so writes no numbers; ask an edge that has one")
+	return admin.NewProblem(http.StatusForbidden, "not_a_writer", "this edge cannot write number records; use an edge that has redis.writer configured")
 }

@@ -55,7 +55,7 @@ func (svc *Service) plan(ctx context.Context, of admin.RestoreOf) (plan admin.Re
 		return plan, rev, s, err
 	}
 	if why := known(&s, beats); why != "" {
-		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "the chain of revisions may come back by itself, newer than in the backup: %s", why)
+		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "cannot restore yet: the edges may recover a newer cutover state than the backup has: %s", why)
 	}
 	there := false
 	if s.Recovered {
@@ -65,18 +65,18 @@ func (svc *Service) plan(ctx context.Context, of admin.RestoreOf) (plan admin.Re
 	}
 	switch own := s.Committed; {
 	case there:
-		plan = admin.RestorePlan{Chain: resumed, Says: "the chain of revisions was restored from this backup before and stays; what is missing beside it is added"}
+		plan = admin.RestorePlan{Chain: resumed, Says: "The cutover state was already restored from this backup. Only missing data will be added."}
 	case own == nil:
-		plan = admin.RestorePlan{Chain: restored, Says: "the store has no chain of revisions, and no edge knows one: that of the backup is restored"}
+		plan = admin.RestorePlan{Chain: restored, Says: "Neither Redis nor any edge has cutover state. It will be restored from the backup."}
 	case own.ID == rev.ID || slices.Contains(s.Passed, rev.ID) || slices.ContainsFunc(rev.Members, func(m cutover.MemberID) bool { return own.Has(m) && !slices.Contains(s.Off, m) }):
 		plan, err = svc.keepChain(beats, &s)
 	case len(own.Schedule) > 0 && own.Previous != rev.ID:
-		err = admin.NewProblem(http.StatusConflict, "other_chain", "cutover %s was armed in this store by another chain of revisions than that of the backup: cancel it, or let it settle, and restore then", own.Schedule[0].ID)
+		err = admin.NewProblem(http.StatusConflict, "other_chain", "cannot restore: cutover %s was armed after Redis was reinitialized; cancel it or let it settle, then restore again", own.Schedule[0].ID)
 	default:
-		plan = admin.RestorePlan{Chain: replaced, Says: "another chain of revisions was begun in this store since, without cutovers: that of the backup takes its place, and edges take no calls for some seconds while they join it"}
+		plan = admin.RestorePlan{Chain: replaced, Says: "Redis was reinitialized after this backup and has no active cutovers. The backup will replace its cutover state, and edges will reject calls for a few seconds while they rejoin."}
 	}
 	if silent := silentMembers(rev, beats, s.Now); err == nil && len(silent) > 0 && (plan.Chain == restored || plan.Chain == replaced) {
-		plan.Says += fmt.Sprintf("; nothing is heard of %s: make sure that it is stopped, because an edge that still runs with its old data folder would go on by what it knows", strings.Join(silent, ", "))
+		plan.Says += fmt.Sprintf(" Verify that these unresponsive edges are stopped: %s. An edge that is still running with its old data directory would keep routing calls with stale data.", strings.Join(silent, ", "))
 	}
 	return plan, rev, s, err
 }
@@ -101,7 +101,7 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 	}
 	for i := range beats {
 		if b := &beats[i]; b.Number > 0 && s.Now.Sub(b.At) < runner.Missing {
-			return fmt.Sprintf("%s goes by revision %d", b.Edge, b.Number)
+			return fmt.Sprintf("%s is at revision %d", b.Edge, b.Number)
 		}
 	}
 	for _, o := range s.Blocked {
@@ -110,7 +110,7 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 		}
 	}
 	if s.Changed && s.Committed != nil {
-		return "the store has just come back with an older copy; ask again in a moment"
+		return "Redis just restarted with older data; try again in a moment"
 	}
 	return ""
 }
@@ -120,10 +120,10 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 func (svc *Service) keepChain(beats []runner.Beat, s *ledger.Status) (admin.RestorePlan, error) {
 	for i := range beats {
 		if b := &beats[i]; b.Numbers > svc.o.Table.Len() && s.Now.Sub(b.At) < runner.Missing {
-			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers, newer than those of a backup, and this edge has %d: ask that edge, first for cutoverctl numbers reapply", b.Edge, b.Numbers, svc.o.Table.Len())
+			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers that are newer than the backup, and this edge has %d; run cutoverctl numbers reapply on that edge, then restore through it", b.Edge, b.Numbers, svc.o.Table.Len())
 		}
 	}
-	return admin.RestorePlan{Chain: kept, Says: "edges still have the chain of revisions, with orders and plans, as it stood last: it stays, and only numbers that are missing are added"}, nil
+	return admin.RestorePlan{Chain: kept, Says: "The edges still have the latest cutover state, orders and plans. These are kept, and only missing numbers will be added."}, nil
 }
 
 // RestoreChain implements admin.Backups. Asked again once edges have joined, it takes
@@ -195,7 +195,7 @@ func (svc *Service) begin(ctx context.Context, by admin.Person, of admin.Restore
 			continue
 		}
 		for i := 0; i < len(next.Members) && err == nil; i++ {
-			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "everything was lost, and a backup is restored", time.Time{})
+			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "restoring a backup after total data loss", time.Time{})
 		}
 		if err == nil {
 			err = svc.o.Chain.Report(ctx, cutover.Report{Member: next.Members[0], Generation: g, Committed: next}, ledger.Head{})
@@ -210,7 +210,7 @@ func (svc *Service) begin(ctx context.Context, by admin.Person, of admin.Restore
 			return err
 		}
 	}
-	return errors.New("another generation of the store begins all the time; see cutoverctl store, and restore again")
+	return errors.New("Redis keeps restarting or failing over; check cutoverctl store, then restore again")
 }
 
 // leaveWithin bounds the waiting for edges to leave the chain that is replaced.
@@ -227,11 +227,11 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 	for _, m := range waits {
 		i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m })
 		if i < 0 || s.Now.Sub(beats[i].At) > runner.Missing {
-			return admin.NewProblem(http.StatusConflict, "edge_missing", "%s is silent and may still carry calls: start it, or, if it is stopped for good: %s", m, m.OffCommand())
+			return admin.NewProblem(http.StatusConflict, "edge_missing", "%s is not responding and may still be carrying calls; start it, or if it is permanently stopped, run: %s", m, m.OffCommand())
 		}
 	}
 	for _, m := range waits {
-		if _, err := svc.o.Chain.DeclareOff(ctx, m, by.Name, "a backup is restored; it joins again", time.Time{}); err != nil {
+		if _, err := svc.o.Chain.DeclareOff(ctx, m, by.Name, "restoring a backup; the edge will rejoin", time.Time{}); err != nil {
 			return err
 		}
 	}
@@ -240,7 +240,7 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 	for len(waits) > 0 {
 		select {
 		case <-ctx.Done():
-			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s does not leave the chain that is replaced; stop it, or see its log, and restore again", waits[0])
+			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s has not released the cutover state that is being replaced; check its log or stop it, then restore again", waits[0])
 		case <-time.After(100 * time.Millisecond):
 		}
 		if beats, err = svc.o.Runner.Fleet(ctx); err != nil {
@@ -264,7 +264,7 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 	case err != nil:
 		return out, problem(err)
 	case !there:
-		return out, admin.NewProblem(http.StatusConflict, "refused", "the chain was not restored from this backup: edges bring orders and plans back themselves")
+		return out, admin.NewProblem(http.StatusConflict, "refused", "the cutover state was not restored from this backup; the edges restore their orders and plans automatically")
 	case m.Done:
 		out.Kept = len(in.Documents)
 		return out, nil // what people have deleted since stays deleted
@@ -282,7 +282,7 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 	for _, one := range in.Documents {
 		docs := svc.docs[one.Kind]
 		if docs == nil {
-			return out, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "documents: %.40q is no kind of documents", one.Kind)
+			return out, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "documents: unknown kind %.40q", one.Kind)
 		}
 		_, err := docs.Write(ctx, ledger.Change{ID: one.ID, Expect: ledger.Absent, Bytes: one.Bytes})
 		var conflict *ledger.ConflictError

@@ -65,9 +65,9 @@ func (i Info) Print(out io.Writer, first string, asJSON bool) error {
 	if i.Commit != "" {
 		changed := ""
 		if i.Changed {
-			changed = ", changed since"
+			changed = ", with uncommitted changes"
 		}
-		fmt.Fprintf(t, "commit\t%s of %s%s\n", i.Commit, i.Committed, changed)
+		fmt.Fprintf(t, "commit\t%s (%s)%s\n", i.Commit, i.Committed, changed)
 	}
 	fmt.Fprintf(t, "platform\t%s\n\nFORMAT\tREADS\tWRITES\tFILES\n", i.Platform)
 	for _, f := range i.Formats {

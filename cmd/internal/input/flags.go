@@ -9,10 +9,10 @@ import (
 
 // Flags say what a file of numbers does not say itself.
 type Flags struct {
-	Country  string   `group:"What the file does not say" placeholder:"US" help:"Of numbers without a country code, by its two letters."`
-	Map      []string `group:"What the file does not say" sep:"none" placeholder:"THEIRS=OURS" help:"What a column of the file is here; without OURS it is left out. Once for each column."`
-	Encoding string   `group:"What the file does not say" placeholder:"NAME" help:"Of a text that is not UTF-8, such as windows-1252."`
-	Sheet    string   `group:"What the file does not say" placeholder:"NAME" help:"Of a workbook that has several with numbers."`
+	Country  string   `group:"Input format" placeholder:"US" help:"Two-letter country code for numbers in national format."`
+	Map      []string `group:"Input format" sep:"none" placeholder:"COLUMN=FIELD" help:"Map a column of the file to a field. Leave FIELD empty to ignore the column. Can be repeated."`
+	Encoding string   `group:"Input format" placeholder:"NAME" help:"Character encoding if the file is not UTF-8, such as windows-1252."`
+	Sheet    string   `group:"Input format" placeholder:"NAME" help:"Worksheet to read if the workbook has several with numbers."`
 }
 
 // Reader reads a file as the flags say.
@@ -21,7 +21,7 @@ func (f *Flags) Reader() (*feed.RowReader, error) {
 	for _, m := range f.Map {
 		i := strings.LastIndexByte(m, '=') // the name of a column may hold one
 		if i <= 0 {
-			return nil, fmt.Errorf("--map: %.80q is no column with its name here, such as \"Main TN=public_number\"", m)
+			return nil, fmt.Errorf("--map: invalid mapping %.80q; use COLUMN=FIELD, such as \"Main TN=public_number\"", m)
 		}
 		r.Columns[m[:i]] = m[i+1:]
 	}

@@ -25,7 +25,7 @@ type TooLarge struct {
 }
 
 func (e *TooLarge) Error() string {
-	return fmt.Sprintf("%s: is larger than %d MiB; split it", e.Name, e.Most>>20)
+	return fmt.Sprintf("%s is larger than %d MiB; split it into smaller files", e.Name, e.Most>>20)
 }
 
 // Name is what messages call a path.
@@ -54,7 +54,7 @@ func Open(ctx context.Context, path string, stdin io.Reader, most int64) (io.Rea
 	case err != nil:
 		return nil, err
 	case about.IsDir():
-		return nil, fmt.Errorf("%s: is a folder, not a file", path)
+		return nil, fmt.Errorf("%s is a directory, not a file", path)
 	}
 	f, err := opened(ctx, path)
 	if err != nil {
@@ -207,7 +207,7 @@ func Text(ctx context.Context, path string, stdin io.Reader, most int64) ([]byte
 			one, after, more := bytes.Cut(rest, []byte{'\n'})
 			if !utf8.Valid(one) || !more {
 				western, _ := charmap.Windows1252.NewDecoder().Bytes(one)
-				return nil, fmt.Errorf("%s: line %d is not UTF-8: %.60q, in windows-1252 %.60q; save the file as UTF-8", Name(path), line, one, western)
+				return nil, fmt.Errorf("%s: line %d is not valid UTF-8: %.60q (%.60q in windows-1252); save the file as UTF-8", Name(path), line, one, western)
 			}
 			rest = after
 		}

@@ -43,10 +43,10 @@ func TestASizeIsLookedAtBeforeReading(t *testing.T) {
 		t.Fatal(err)
 	}
 	in, err := Open(t.Context(), path, nil, 1<<30)
-	if in != nil || err == nil || err.Error() != path+": is larger than 1024 MiB; split it" {
+	if in != nil || err == nil || err.Error() != path+" is larger than 1024 MiB; split it into smaller files" {
 		t.Fatal(in, err)
 	}
-	if _, err := Open(t.Context(), t.TempDir(), nil, 1); err == nil || !strings.Contains(err.Error(), "is a folder") {
+	if _, err := Open(t.Context(), t.TempDir(), nil, 1); err == nil || !strings.Contains(err.Error(), "is a directory") {
 		t.Fatal(err)
 	}
 }
@@ -99,7 +99,7 @@ func TestTextsComeOutInUTF8(t *testing.T) {
 			t.Errorf("%q: %q, %v", text, got, err)
 		}
 	}
-	if _, err := Text(t.Context(), "-", strings.NewReader("a\nT\xe9l\n"), 1000); err == nil || err.Error() != `stdin: line 2 is not UTF-8: "T\xe9l", in windows-1252 "Tél"; save the file as UTF-8` {
+	if _, err := Text(t.Context(), "-", strings.NewReader("a\nT\xe9l\n"), 1000); err == nil || err.Error() != `stdin: line 2 is not valid UTF-8: "T\xe9l" ("Tél" in windows-1252); save the file as UTF-8` {
 		t.Error(err)
 	}
 	if _, err := Open(t.Context(), filepath.Join(t.TempDir(), "none"), nil, 1); !errors.Is(err, os.ErrNotExist) {

@@ -16,7 +16,7 @@ const maxNumbers = 2_000_000
 func Numbers(texts []string, country string) ([]e164.Span, error) {
 	plan, known := e164.PlanFor(country)
 	if !known && country != "" {
-		return nil, fmt.Errorf("--country: %.20q is no country; write its two letters, such as US or DE", country)
+		return nil, fmt.Errorf("--country: unknown country %.20q; use a two-letter code, such as US or DE", country)
 	}
 	all := make([]e164.Span, 0, len(texts))
 	var wrong []string
@@ -24,7 +24,7 @@ func Numbers(texts []string, country string) ([]e164.Span, error) {
 	for _, text := range texts {
 		span, err := plan.ReadText(text)
 		if errors.Is(err, e164.ErrWhichCountry) {
-			err = fmt.Errorf("%w; --country US says it", err)
+			err = fmt.Errorf("%w; add --country, such as --country US", err)
 		}
 		if err != nil {
 			wrong = append(wrong, fmt.Sprintf("%.40q is %v", text, err))
@@ -33,7 +33,7 @@ func Numbers(texts []string, country string) ([]e164.Span, error) {
 		total += int(span.Last-span.First) + 1
 	}
 	if total > maxNumbers {
-		wrong = append(wrong, fmt.Sprintf("too many numbers: %d; a command takes at most %d", total, maxNumbers))
+		wrong = append(wrong, fmt.Sprintf("too many numbers: %d; the limit is %d per command", total, maxNumbers))
 	}
 	if len(wrong) > 0 {
 		return nil, errors.New(strings.Join(wrong, "\n"))

@@ -15,7 +15,7 @@ func Replace(path string) (to *os.File, finish func(whole bool) error, err error
 	about, err := os.Stat(path)
 	switch {
 	case err == nil && about.IsDir():
-		return nil, nil, errors.New("it is a folder")
+		return nil, nil, errors.New("it is a directory")
 	case err == nil && !about.Mode().IsRegular():
 		to, err = os.OpenFile(path, os.O_WRONLY, 0)
 		return to, func(bool) error { return to.Close() }, err

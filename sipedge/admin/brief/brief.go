@@ -72,7 +72,7 @@ func SidesOf(c *admin.Cutover, o *admin.Order) [2]Side {
 	if IsSwitch(c) {
 		other = "the legacy side"
 	}
-	legacy, ours := Side{"legacy", cmp.Or(other, "the old provider")}, Side{"speakops", "SpeakOps"}
+	legacy, ours := Side{"legacy", cmp.Or(other, "the losing provider")}, Side{"speakops", "SpeakOps"}
 	if origin(c) == legacy.Word {
 		return [2]Side{legacy, ours}
 	}
@@ -90,14 +90,14 @@ func alarms(k *Known, sides [2]Side, flip time.Time) (all [][]Bit) {
 		if why == "" {
 			continue
 		}
-		text := " No call gets through there now."
+		text := " No calls are getting through."
 		switch {
 		case s != holder && s == sides[1]:
-			text = " If it flips now, calls fail."
+			text = " Calls will fail if the cutover flips now."
 		case s != holder:
-			text = " Do not roll back to it before it answers."
+			text = " Do not roll back until it recovers."
 		}
-		all = append(all, []Bit{Strong("name", "%s is dark:", s.Name), Say(" %s.%s", why, text)})
+		all = append(all, []Bit{Strong("name", "%s is down:", s.Name), Say(" %s.%s", why, text)})
 	}
 	if late := lateCalls(&k.Calls, sides[0], flip); late > 0 && k.Cutover.Phase == "flipped" && !RollingBack(&k.Cutover) {
 		all = append(all, []Bit{Say("%s went to %s after the flip.", Counted(late, "call"), sides[0].Name)})
@@ -117,11 +117,11 @@ func watched(c *admin.Cutover, dark bool) (all []Bit) {
 	}
 	switch {
 	case w.Because != "":
-		all = append(all, Say(" The numbers did not go back by themselves: %s.", strings.TrimSuffix(w.Because, ".")))
+		all = append(all, Say(" Automatic rollback did not run: %s.", strings.TrimSuffix(w.Because, ".")))
 	case w.Rollback == "acts":
-		all = append(all, Strong("warn", " The numbers are going back by themselves."))
+		all = append(all, Strong("warn", " Automatic rollback is in progress."))
 	case w.Rollback == "acted":
-		all = append(all, Say(" The numbers went back by themselves."))
+		all = append(all, Say(" The numbers were rolled back automatically."))
 	}
 	return all
 }
@@ -145,7 +145,7 @@ func found(c *admin.Cutover) []Bit {
 	before = strings.TrimSuffix(strings.TrimPrefix(before, ", "), " before it")
 	switch {
 	case counted && before != "":
-		return append(all, Say(". Before the flip %s went wrong.", before))
+		return append(all, Say(". Before the flip, %s calls had problems.", before))
 	case figures != "" && !counted:
 		all = append(all, Say(": %s", figures))
 	}
@@ -163,7 +163,7 @@ func accepted(k *Known) (all [][]Bit) {
 		if f.Acknowledged != "" {
 			all = append(all, []Bit{Strong("", "%s", f.Acknowledged), Say(" accepted this warning: %s.", text)})
 		} else {
-			all = append(all, []Bit{Strong("warn", "Found since it was armed:"), Say(" %s. %s.", text, Upper(strings.TrimSuffix(f.Do, ".")))})
+			all = append(all, []Bit{Strong("warn", "New since arming:"), Say(" %s. %s.", text, Upper(strings.TrimSuffix(f.Do, ".")))})
 		}
 	}
 	return all
@@ -194,14 +194,14 @@ func late(networks []admin.Network, from time.Time, old Side) string {
 	var names []string
 	for i := range networks {
 		n := &networks[i]
-		if name := cmp.Or(n.Network, "an unnamed network at "+n.Trunk); CallsLate(n, from) && !slices.Contains(names, name) {
+		if name := cmp.Or(n.Network, "an unknown network on "+n.Trunk); CallsLate(n, from) && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
 	if len(names) == 0 {
 		return ""
 	}
-	text := Counted(len(names), "network") + " still " + map[bool]string{true: "sends", false: "send"}[len(names) == 1] + " calls by way of " + old.Name + ": " + strings.Join(names[:min(len(names), maxLate)], ", ")
+	text := Counted(len(names), "network") + " still " + map[bool]string{true: "sends", false: "send"}[len(names) == 1] + " calls through " + old.Name + ": " + strings.Join(names[:min(len(names), maxLate)], ", ")
 	if more := len(names) - maxLate; more > 0 {
 		text += " and " + Thousands(more) + " more"
 	}
@@ -224,9 +224,9 @@ func DarkOf(edges []admin.FleetEdge, word string) string {
 	case why == "":
 		return ""
 	case len(at) == len(edges):
-		return why + ", from every edge"
+		return why + " (seen on every edge)"
 	}
-	return why + ", from " + strings.Join(at, " and ")
+	return why + " (seen on " + strings.Join(at, " and ") + ")"
 }
 
 // NameOf is the name of an edge without the nonce of its data folder.
@@ -263,7 +263,7 @@ func todos(k *Known) []Todo {
 		}
 	}
 	if len(all) == 0 {
-		all = append(all, Todo{Done: true, Text: "Nothing in the order or the plan has to be put right"})
+		all = append(all, Todo{Done: true, Text: "No open errors or warnings"})
 	}
 	rehearsed := Todo{Text: "Rehearsed on every edge", Done: c.Rehearsed != nil}
 	if c.Untested != "" {
@@ -276,7 +276,7 @@ func todos(k *Known) []Todo {
 		}
 	}
 	if AwaitsApproval(c) {
-		approved.Do, armed.Do = "Requested by "+c.Requested+".", "The approval arms it."
+		approved.Do, armed.Do = "Requested by "+c.Requested+".", "Approval also arms the cutover."
 	}
 	all = append(all, rehearsed, approved, armed)
 	if len(c.Next) > 0 && strings.HasPrefix(c.Next[0].Command, "cutoverctl arm ") { // this site needs neither
@@ -288,7 +288,7 @@ func todos(k *Known) []Todo {
 // sentence answers first what people open the page for.
 func sentence(k *Known, b *Brief) []Bit {
 	c, sides := &k.Cutover, b.Sides
-	numbers := Counted(c.Count, "number")
+	numbers, numbersAre := Counted(c.Count, "number"), Are(c.Count, "number")
 	edges := Ready(k.Edges)
 	if AwaitsApproval(c) && k.Lint.Blocking == 0 {
 		return awaitingApproval(c, sides)
@@ -296,41 +296,41 @@ func sentence(k *Known, b *Brief) []Bit {
 	switch c.Phase {
 	case "armed":
 		if h := c.Held; h != nil {
-			return []Bit{Strong("warn", "Held by %s.", strings.TrimSuffix(h.By+": "+strings.TrimSuffix(h.Reason, "."), ": ")), Say(" %s stay with ", numbers),
-				Strong(sides[0].Word, "%s", sides[0].Name), Say(" until it is resumed: cutoverctl resume %s", c.Cutover)}
+			return []Bit{Strong("warn", "Held by %s.", strings.TrimSuffix(h.By+": "+strings.TrimSuffix(h.Reason, "."), ": ")), Say(" %s on ", numbersAre),
+				Strong(sides[0].Word, "%s", sides[0].Name), Say(" until you resume the cutover: cutoverctl resume %s", c.Cutover)}
 		}
 		s := []Bit{readiness(k, b)}
-		when := " when somebody says so"
+		when := " when an operator flips the cutover"
 		switch {
 		case !b.Flip.IsZero():
-			when = " by themselves"
+			when = " at the scheduled time"
 		case c.Mode == "on_evidence":
 			when = " once the port is detected"
 		}
-		s = append(s, Say(" %s go to ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say("%s, on %s at the same instant.", when, Counted(len(Live(k.Edges)), "edge")))
+		s = append(s, Say(" %s will move to ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say("%s, on %s.", when, Counted(len(Live(k.Edges)), "edge")))
 		if missing := len(Live(k.Edges)) - edges; missing > 0 {
 			s = append(s, Strong("bad", " %s not ready.", Are(missing, "edge")))
 		}
 		return s
 	case "flipped":
 		if RollingBack(c) {
-			return []Bit{Strong("warn", "Rolling back."), Say(" %s return to ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(" at %s.", ClockText(RollbackOf(c), b.Zone))}
+			return []Bit{Strong("warn", "Rolling back."), Say(" %s will return to ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(" at %s.", ClockText(RollbackOf(c), b.Zone))}
 		}
 		since, old := sinceOn(b.Calls, sides[1]), sinceOn(b.Calls, sides[0])
 		s := append([]Bit{Strong("", "%s", Counted(since.Calls, "call")), Say(" since the flip: ")}, outcomesOf(&since)...)
 		switch {
 		case since.Calls == 0 && old.Calls == 0:
-			return []Bit{Say("%s are with ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say(". No call has come since the flip.")}
+			return []Bit{Say("%s on ", numbersAre), Strong(sides[1].Word, "%s", sides[1].Name), Say(". No calls since the flip.")}
 		case old.Rescued > 0:
-			s = append(s, Strong("warn", " %s had to take %s that failed on %s.", Upper(sides[0].Name), Counted(old.Rescued, "call"), sides[1].Name))
+			s = append(s, Strong("warn", " %s handled %s that failed on %s.", Upper(sides[0].Name), Counted(old.Rescued, "call"), sides[1].Name))
 		case old.Calls == 0 && k.Calls.Alone == "":
-			s = append(s, Say(" %s has had none of them.", Upper(sides[0].Name)))
+			s = append(s, Say(" No calls went to %s.", sides[0].Name))
 		}
 		return s
 	case "arming", "cancelling":
-		s := []Bit{Say("The edges are deciding.")}
+		s := []Bit{Say("The edges are confirming the change.")}
 		if c.Phase == "cancelling" {
-			s = append(s, Strong("warn", " It can still flip until they confirm the cancellation."))
+			s = append(s, Strong("warn", " The cutover can still flip until they confirm the cancellation."))
 		}
 		if c.Pending != nil && len(c.Pending.Waiting) > 0 {
 			var names []string
@@ -341,19 +341,19 @@ func sentence(k *Known, b *Brief) []Bit {
 		}
 		return s
 	case "rolled_back":
-		return []Bit{Say("%s are back with ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(". They stay there until somebody arms it again.")}
+		return []Bit{Say("%s back on ", numbersAre), Strong(sides[0].Word, "%s", sides[0].Name), Say(". To retry, arm the cutover again.")}
 	case "cancelled":
-		return []Bit{Say("%s stay with ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(". Nothing will flip.")}
+		return []Bit{Say("%s on ", numbersAre), Strong(sides[0].Word, "%s", sides[0].Name), Say(". The cutover was canceled.")}
 	case "settled":
 		if settledBack(c) {
-			return []Bit{Say("%s are with ", numbers), Strong(sides[0].Word, "%s", sides[0].Name), Say(". This cutover is closed.")}
+			return []Bit{Say("%s on ", numbersAre), Strong(sides[0].Word, "%s", sides[0].Name), Say(". This cutover is closed.")}
 		}
-		return []Bit{Say("%s belong to ", numbers), Strong(sides[1].Word, "%s", sides[1].Name), Say(" for good.")}
+		return []Bit{Say("%s now on ", numbersAre), Strong(sides[1].Word, "%s", sides[1].Name), Say(". The cutover is complete.")}
 	}
-	s := []Bit{Strong("warn", "Nothing will flip yet.")}
+	s := []Bit{Strong("warn", "Not armed yet.")}
 	for _, t := range b.Todo {
 		if !t.Done {
-			return append(s, Say(" First: %s.", strings.TrimSuffix(missingText(t.Text), ".")))
+			return append(s, Say(" %s.", strings.TrimSuffix(missingText(t.Text), ".")))
 		}
 	}
 	return s
@@ -362,8 +362,8 @@ func sentence(k *Known, b *Brief) []Bit {
 // missingText turns what is done into what is to be done.
 func missingText(done string) string {
 	return cmp.Or(map[string]string{
-		"Rehearsed on every edge": "rehearse it", "Approved by a second person": "a second person approves it", "Armed": "arm it",
-	}[done], done)
+		"Rehearsed on every edge": "Next, rehearse the cutover", "Approved by a second person": "Next, get approval from a second person", "Armed": "Next, arm the cutover",
+	}[done], "Resolve this first: "+done)
 }
 
 // Are is "1 edge is", or "3 edges are".

@@ -14,7 +14,7 @@ func TestNetworksThatAreLateAreNamed(t *testing.T) {
 	after := flip.Add(time.Minute)
 	all := []admin.Network{{Network: "a.example", Way: "old_provider", Last: after}, {Network: "a.example", Way: "forwarded", Last: after}, {Network: "b.example", Way: "native", Last: after},
 		{Network: "knows.example", Way: "old_provider", Last: flip.Add(-time.Second)}}
-	if got, want := late(all, flip, north), "1 network still sends calls by way of north: a.example."; got != want {
+	if got, want := late(all, flip, north), "1 network still sends calls through north: a.example."; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 	if got := late(all[2:], flip, north) + late(all, time.Time{}, north); got != "" {
@@ -23,12 +23,12 @@ func TestNetworksThatAreLateAreNamed(t *testing.T) {
 	for _, name := range []string{"c", "d", "e", "f", "g"} {
 		all = append(all, admin.Network{Network: name, Way: "old_provider", Last: after})
 	}
-	if got, want := late(all, flip, north), "6 networks still send calls by way of north: a.example, c, d, e, f and 1 more."; got != want {
+	if got, want := late(all, flip, north), "6 networks still send calls through north: a.example, c, d, e, f and 1 more."; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
 
-// Before a flip every call comes by way of the old provider, and after a rollback again.
+// Before a flip every call comes through the old provider, and after a rollback again.
 func TestFromWhenOnANetworkIsLate(t *testing.T) {
 	open, planned, flip := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC), time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC), time.Date(2026, 3, 1, 9, 30, 0, 0, time.UTC)
 	for _, c := range []struct {
@@ -64,7 +64,7 @@ func TestAcceptedWarningsAreNamedWithWhoAcceptedThem(t *testing.T) {
 		}
 		return all
 	}
-	if got, want := told(), []string{"anna accepted this warning: the window is open for 26h0m0s.", "Found since it was armed: 2 numbers have an override. End it."}; !slices.Equal(got, want) {
+	if got, want := told(), []string{"anna accepted this warning: the window is open for 26h0m0s.", "New since arming: 2 numbers have an override. End it."}; !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
 	k.Cutover.Phase = "flipped"

@@ -18,8 +18,8 @@ type SideRow struct {
 
 // Values of SideRow.When.
 const (
-	beforeFlip = "Before"
-	sinceFlip  = "Since"
+	beforeFlip = "Before flip"
+	sinceFlip  = "Since flip"
 )
 
 // compare credits each call to the side that received it. The old side before the flip comes first
@@ -77,7 +77,7 @@ func outcomesOf(row *SideRow) (s []Bit) {
 		s = append(s, Strong("bad", " (%s with one-way audio)", Thousands(row.OneWay)))
 	}
 	if row.Busy > 0 {
-		s = append(s, Say(", %s busy or not answered", Thousands(row.Busy)))
+		s = append(s, Say(", %s busy or unanswered", Thousands(row.Busy)))
 	}
 	if up := row.Calls - row.Answered - row.Busy - row.Failed; up > 0 {
 		s = append(s, Say(", %s being set up", Thousands(up)))

@@ -9,7 +9,7 @@ import (
 // Caveats returns what remains unproven about a cutover, whatever its phase suggests, as sentences.
 func Caveats(c *admin.Cutover) (all []string) {
 	if c.E911Open {
-		all = append(all, "E911 is not confirmed: emergency calls may be dispatched to the address in the old provider's record.")
+		all = append(all, "E911 is not confirmed: emergency calls may be dispatched to the address on file with the losing provider.")
 	}
 	if c.Untested != "" && !HasFlipped(c) {
 		all = append(all, "In the rehearsal, "+c.Untested+".")
@@ -38,13 +38,13 @@ func readiness(k *Known, b *Brief) Bit {
 	}
 	switch live := len(Live(k.Edges)); {
 	case len(b.Alarms) > 0 || errors > 0 || live == 0 || Ready(k.Edges) < live:
-		return Strong("bad", "Not safe to go.")
+		return Strong("bad", "Not safe to flip.")
 	case k.Cutover.E911Open:
 		return Strong("warn", "Armed, but E911 is not confirmed.")
 	case warnings > 0:
 		return Strong("warn", "Armed, with %s.", Counted(warnings, "new warning"))
 	}
-	return Strong("good", "Safe to go.")
+	return Strong("good", "Ready to flip.")
 }
 
 // WatchBit returns text, which describes c.Watch, in the class of its finding. A finding that is no
@@ -61,7 +61,7 @@ func WatchBit(c *admin.Cutover, text string) Bit {
 	if class == "good" {
 		class = "soft"
 	}
-	return Strong(class, "Last finding before the watch ended: %s", text)
+	return Strong(class, "Last result before monitoring ended: %s", text)
 }
 
 var findingClasses = map[string]string{"works": "good", "worse": "bad", "one_edge": "bad", "broken": "bad", "not_everywhere": "warn"}
@@ -73,9 +73,9 @@ func AwaitsApproval(c *admin.Cutover) bool {
 }
 
 func awaitingApproval(c *admin.Cutover, sides [2]Side) []Bit {
-	effect := "arms it"
+	effect := "will arm the cutover"
 	if c.Mode == "immediate" {
-		effect = "moves " + Counted(c.Count, "number") + " to " + sides[1].Name + " within seconds"
+		effect = "will move " + Counted(c.Count, "number") + " to " + sides[1].Name + " within seconds"
 	}
-	return []Bit{Strong("warn", "Waiting for approval."), Say(" Requested by %s; a second person's approval %s.", c.Requested, effect)}
+	return []Bit{Strong("warn", "Waiting for approval."), Say(" Requested by %s. Approval by a second person %s.", c.Requested, effect)}
 }

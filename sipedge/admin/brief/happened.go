@@ -11,42 +11,42 @@ import (
 // happened is what an entry of the journal means, for those kinds that people want to
 // read. %n are numbers, and %d a field of the entry's detail by its name.
 var happened = map[string]struct{ text, class string }{
-	"order_planned":         {"wrote the order", ""},
-	"order_details":         {"added something to the order", ""},
-	"customer_told":         {"The customer was told how the port stands", ""},
+	"order_planned":         {"saved the order", ""},
+	"order_details":         {"updated the order details", ""},
+	"customer_told":         {"Customer notified of the port status", ""},
 	"planned":               {"planned the cutover", ""},
-	"acknowledged_warnings": {"took warnings upon themselves", ""},
-	"rehearsed":             {"rehearsed it", ""},
-	"approved":              {"approved it", ""},
-	"approval_requested":    {"requested an approval, which arms it", ""},
+	"acknowledged_warnings": {"accepted warnings", ""},
+	"rehearsed":             {"rehearsed the cutover", ""},
+	"approved":              {"approved the cutover", ""},
+	"approval_requested":    {"requested approval to arm the cutover", ""},
 	"preflight_held":        {"Held by the preflight check", "bad"},
-	"preflight_failed":      {"The preflight check failed", "bad"},
-	"asked":                 {"asked for a change", ""},
+	"preflight_failed":      {"Preflight check failed", "bad"},
+	"asked":                 {"requested a change", ""},
 	"arm_started":           {"sent the plan to every edge", ""},
-	"arm_committed":         {"armed it: every edge has it on disk", "good"},
-	"arm_failed":            {"could not arm it", "bad"},
-	"cutover_cancelled":     {"cancelled the flip", "warn"},
-	"cancel_failed":         {"could not cancel it", "bad"},
-	"flipped":               {"The numbers changed sides", "good"},
+	"arm_committed":         {"armed the cutover on every edge", "good"},
+	"arm_failed":            {"could not arm the cutover", "bad"},
+	"cutover_cancelled":     {"canceled the cutover", "warn"},
+	"cancel_failed":         {"could not cancel the cutover", "bad"},
+	"flipped":               {"Calls flipped to the new side", "good"},
 	"first_call":            {"First call answered on the new side", "good"},
 	"first_call_failed":     {"First call on the new side failed", "bad"},
-	"cutover_rolled_back":   {"rolled it back", "legacy"},
-	"cutover_settled":       {"Settled: the number records match the routing", "good"},
-	"note":                  {"wrote", ""},
-	"window_closed":         {"The window closed", ""},
-	"native_call":           {"A first call came by the new way", ""},
-	"ported_early":          {"Calls come by the new way ahead of the flip", ""},
-	"ported_unplanned":      {"A port without a cutover", "bad"},
+	"cutover_rolled_back":   {"rolled back the cutover", "legacy"},
+	"cutover_settled":       {"Settled: number records updated to match the routing", "good"},
+	"note":                  {"added a note", ""},
+	"window_closed":         {"Cutover window closed", ""},
+	"native_call":           {"First call arrived directly from the gaining carrier", ""},
+	"ported_early":          {"Calls are arriving from the gaining carrier before the flip", ""},
+	"ported_unplanned":      {"Port detected without a cutover", "bad"},
 	"port_out_unauthorized": {"Unauthorized port-out", "bad"},
 	"watched":               {"", ""},
-	"watch_over":            {"The watch is over. ", ""},
-	"auto_rollback":         {"By the plan's rule", "legacy"},
-	"auto_rollback_done":    {"By the plan's rule", "legacy"},
-	"auto_rollback_refused": {"No automatic rollback", "warn"},
-	"auto_rollback_failed":  {"No automatic rollback", "bad"},
-	"activation_seen":       {"said that the port is active", "good"},
-	"foc_received":          {"entered the date that the carrier confirmed", ""},
-	"cutover_deleted":       {"deleted the plan", "warn"},
+	"watch_over":            {"Monitoring ended. ", ""},
+	"auto_rollback":         {"Automatic rollback", "legacy"},
+	"auto_rollback_done":    {"Automatic rollback", "legacy"},
+	"auto_rollback_refused": {"Automatic rollback blocked", "warn"},
+	"auto_rollback_failed":  {"Automatic rollback failed", "bad"},
+	"activation_seen":       {"recorded the port activation", "good"},
+	"foc_received":          {"recorded the FOC date", ""},
+	"cutover_deleted":       {"deleted the cutover", "warn"},
 	"declared_off":          {"declared an edge off", "warn"},
 }
 
@@ -77,22 +77,22 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 	case "note", "preflight_held", "preflight_failed", "ported_unplanned", "port_out_unauthorized", "auto_rollback", "auto_rollback_done", "auto_rollback_refused", "auto_rollback_failed":
 		r.Text += ": " + d.Text
 	case "first_call", "first_call_failed":
-		r.Text += ", " + (time.Duration(d.After) * time.Microsecond).Round(time.Millisecond).String() + " after the flip, at " + NameOf(d.Edge)
+		r.Text += ", " + (time.Duration(d.After) * time.Microsecond).Round(time.Millisecond).String() + " after the flip, on " + NameOf(d.Edge)
 		if d.Outcome != "" {
 			r.Text += ": " + Outcome(d.Outcome)
 		}
 		r.Edge, r.Call = NameOf(d.Edge), d.Call
 	case "rehearsed":
 		if d.Failures > 0 {
-			r.Text, r.Class = r.Text+", and the rehearsal failed", "bad"
+			r.Text, r.Class = r.Text+" (failed)", "bad"
 		}
 	case "approved":
 		if d.Action == "rollback" {
 			r.Text = "approved a rollback"
 		}
 	case "asked":
-		r.Text = "asked the edges to " + map[string]string{"rollback": "roll it back", "flip": "flip now", "move": "move the flip", "cancel": "cancel the flip", "arm": "arm it",
-			"hold": "hold the flip", "resume": "resume the flip"}[d.Action]
+		r.Text = "requested " + map[string]string{"rollback": "a rollback", "flip": "an immediate flip", "move": "a new flip time", "cancel": "cancellation", "arm": "arming",
+			"hold": "a hold", "resume": "that the flip resume"}[d.Action]
 	}
 	if d.Reason != "" {
 		r.Text += ": " + d.Reason

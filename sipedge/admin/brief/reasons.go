@@ -4,11 +4,11 @@ import "github.com/speakops/sipedge/routing"
 
 // outcomes are what becomes of calls, as people say it.
 var outcomes = map[string]string{
-	"not_ours": "no such number", "retry_elsewhere": "left to another edge", "no_answer": "nobody answered", "loop": "it went in a circle",
-	"trunk_limit": "over a limit of the trunk", "number_limit": "over a limit", "overload": "the edge was overloaded", "draining": "the edge takes no calls",
-	"gateways_failed": "no gateway took it", "canceled": "the caller gave up", "relayed": "the other side refused it", "internal_error": "the edge failed",
-	"password": "wrong password", "merged": "it came twice", "no_dialog": "no such call", "preloaded_route": "a foreign route", "tls_handshake": "no TLS connection",
-	"noise": "no SIP message", "per_source": "too many from one address",
+	"not_ours": "unknown number", "retry_elsewhere": "redirected to another edge", "no_answer": "no answer", "loop": "routing loop",
+	"trunk_limit": "trunk limit exceeded", "number_limit": "number or caller limit exceeded", "overload": "edge overloaded", "draining": "edge not accepting calls",
+	"gateways_failed": "all gateways failed", "canceled": "canceled by the caller", "relayed": "rejected by the far end", "internal_error": "internal error",
+	"password": "authentication failed", "merged": "duplicate request", "no_dialog": "unknown dialog", "preloaded_route": "unauthorized Route header", "tls_handshake": "TLS handshake failed",
+	"noise": "not a SIP message", "per_source": "source rate limit exceeded",
 }
 
 // Outcome says what became of a call.
@@ -21,12 +21,12 @@ func Outcome(word string) string {
 
 // reasons are those that an edge has beside the ones of routing, in half a sentence.
 var reasons = map[string]string{
-	"number_limit": "too many calls to this number", "caller_limit": "too many calls from this caller", "caller_blocked": "calls of this caller are blocked", "over_rate": "too many calls per second on its trunk",
-	"over_concurrent": "too many calls at once on its trunk", "overload": "the edge had too much to do", "max_dialogs": "as many calls are up as an edge can remember",
-	"held_calls_full": "too many calls waited for the clock", "emergency_number": "an emergency number is never routed by table", "loop_detected": "the call had been here before",
-	"media_ports": "no media ports were left", "sdp_refused": "its SDP was refused", "test_line": "a test line was called", "test_lines_full": "too many calls to test lines are up",
-	"replaces":       "it replaces a call at that gateway",
-	"internal_error": "a bug of the edge", "draining": "the edge was stopping", "table_not_loaded": "the edge had no numbers yet", "not_in_fleet": "the fleet did not count on this edge",
+	"number_limit": "the called number exceeded its call limit", "caller_limit": "the caller exceeded its call limit", "caller_blocked": "the caller is blocked", "over_rate": "the trunk exceeded its CPS limit",
+	"over_concurrent": "the trunk reached its concurrent call limit", "overload": "the edge was overloaded", "max_dialogs": "the edge reached its dialog limit",
+	"held_calls_full": "too many calls were held for clock uncertainty", "emergency_number": "the edge does not route emergency numbers", "loop_detected": "a routing loop was detected",
+	"media_ports": "no media ports were available", "sdp_refused": "the SDP offer was rejected", "test_line": "the number is a test line", "test_lines_full": "all test lines were busy",
+	"replaces":       "the call replaces another call on that gateway",
+	"internal_error": "an internal error occurred", "draining": "the edge was draining", "table_not_loaded": "the edge had not loaded its numbers yet", "not_in_fleet": "the edge was not a member of the fleet",
 }
 
 // Because says a reason of the records in half a sentence.

@@ -57,11 +57,11 @@ func TestCallsAreCreditedToTheSideThatReceivedThem(t *testing.T) {
 		k    *Known
 		want []string // answered/failed
 	}{
-		"rolled back":   {evening(portIn("rolled_back", "legacy", 2)), []string{"Before north 5/0", "Since SpeakOps 0/7", "Since north 20/1"}},
-		"flipped again": {evening(portIn("flipped", "speakops", 3)), []string{"Before north 25/1", "Since SpeakOps 0/0", "Before SpeakOps 0/7"}},
+		"rolled back":   {evening(portIn("rolled_back", "legacy", 2)), []string{"Before flip north 5/0", "Since flip SpeakOps 0/7", "Since flip north 20/1"}},
+		"flipped again": {evening(portIn("flipped", "speakops", 3)), []string{"Before flip north 25/1", "Since flip SpeakOps 0/0", "Before flip SpeakOps 0/7"}},
 		"rolled back twice": {portIn("rolled_back", "legacy", 4).received(10, "speakops", answered(9)).received(130, "speakops", failed(2)),
-			[]string{"Before north 0/0", "Since SpeakOps 0/2", "Before SpeakOps 9/0"}},
-		"never armed": {portIn("planned", "legacy", 0).received(10, "legacy", answered(3)), []string{"Before north 3/0"}},
+			[]string{"Before flip north 0/0", "Since flip SpeakOps 0/2", "Before flip SpeakOps 9/0"}},
+		"never armed": {portIn("planned", "legacy", 0).received(10, "legacy", answered(3)), []string{"Before flip north 3/0"}},
 	} {
 		var got []string
 		for _, r := range Of(c.k).Calls {
@@ -81,28 +81,28 @@ func TestTheSentenceDoesNotReassureFalsely(t *testing.T) {
 		k    *Known
 		want string
 	}{
-		{"an accepted warning", lint(admin.Finding{Severity: "warning", Acknowledged: "anna"}), "Safe to go. 10 numbers go to SpeakOps by themselves"},
+		{"an accepted warning", lint(admin.Finding{Severity: "warning", Acknowledged: "anna"}), "Ready to flip. 10 numbers will move to SpeakOps at the scheduled time"},
 		{"E911 open", armed(func(k *Known) { k.Cutover.E911Open = true }), "Armed, but E911 is not confirmed. 10 numbers"},
 		{"a warning since arming", lint(admin.Finding{Severity: "warning"}), "Armed, with 1 new warning. 10 numbers"},
-		{"an error since arming", lint(admin.Finding{Severity: "error"}), "Not safe to go."},
-		{"no live edge", armed(func(k *Known) { k.Edges = nil }), "Not safe to go."},
+		{"an error since arming", lint(admin.Finding{Severity: "error"}), "Not safe to flip."},
+		{"no live edge", armed(func(k *Known) { k.Edges = nil }), "Not safe to flip."},
 		{"armed again, on evidence", portIn("armed", "legacy", 2).with(func(k *Known) { k.Cutover.Mode, k.Cutover.At = "on_evidence", nil }),
-			"Safe to go. 10 numbers go to SpeakOps once the port is detected"},
-		{"held", armed(func(k *Known) { k.Cutover.Steps, k.Cutover.Held = nil, &admin.Hold{By: "anna", Reason: "outage"} }), "Held by anna: outage. 10 numbers stay with north until it is resumed"},
-		{"a switch to SpeakOps", armed(func(k *Known) { k.Cutover.Purpose, k.Order = "switch_to_speakops", admin.Order{Kind: "switch"} }), "Safe to go. 10 numbers go to SpeakOps by themselves"},
+			"Ready to flip. 10 numbers will move to SpeakOps once the port is detected"},
+		{"held", armed(func(k *Known) { k.Cutover.Steps, k.Cutover.Held = nil, &admin.Hold{By: "anna", Reason: "outage"} }), "Held by anna: outage. 10 numbers are on north until you resume"},
+		{"a switch to SpeakOps", armed(func(k *Known) { k.Cutover.Purpose, k.Order = "switch_to_speakops", admin.Order{Kind: "switch"} }), "Ready to flip. 10 numbers will move to SpeakOps at the scheduled time"},
 		{"a requested switch to legacy", portIn("planned", "speakops", 0).with(func(k *Known) {
 			k.Order, k.Cutover = admin.Order{Kind: "switch"}, admin.Cutover{Cutover: "sw-1", Count: 2, Phase: "planned", Purpose: "switch_to_legacy", Mode: "immediate",
 				Requested: "anna", Next: []admin.Next{{Command: "cutoverctl approve sw-1"}}}
-		}), "Waiting for approval. Requested by anna; a second person's approval moves 2 numbers to the legacy side within seconds."},
-		{"no two-person rule", portIn("planned", "legacy", 0).with(func(k *Known) { k.Cutover.Next = []admin.Next{{Command: "cutoverctl arm c-1"}} }), "Nothing will flip yet. First: arm it."},
-		{"canceling", portIn("cancelling", "legacy", 1), "The edges are deciding. It can still flip"},
+		}), "Waiting for approval. Requested by anna. Approval by a second person will move 2 numbers to the legacy side within seconds."},
+		{"no two-person rule", portIn("planned", "legacy", 0).with(func(k *Known) { k.Cutover.Next = []admin.Next{{Command: "cutoverctl arm c-1"}} }), "Not armed yet. Next, arm the cutover."},
+		{"canceling", portIn("cancelling", "legacy", 1), "The edges are confirming the change. The cutover can still flip"},
 		{"rescued calls", portIn("flipped", "speakops", 1).received(5, "speakops", failed(4)).received(5, "legacy", admin.CallSecond{Calls: 4, Rescued: 4, Answered: 4}),
-			"4 calls since the flip: 4 failed, 0 answered. North had to take 4 calls that failed on SpeakOps."},
+			"4 calls since the flip: 4 failed, 0 answered. North handled 4 calls that failed on SpeakOps."},
 		{"one-way audio", portIn("flipped", "speakops", 1).received(5, "speakops", admin.CallSecond{Calls: 4, Answered: 4, OneWay: 4}),
 			"4 calls since the flip: 4 answered (4 with one-way audio)."},
-		{"a rollback in progress", portIn("flipped", "speakops", 2), "Rolling back. 10 numbers return to north at 16:01:00."},
-		{"settled after a rollback", portIn("settled", "legacy", 0), "10 numbers are with north. This cutover is closed."},
-		{"settled", portIn("settled", "speakops", 0), "10 numbers belong to SpeakOps for good."},
+		{"a rollback in progress", portIn("flipped", "speakops", 2), "Rolling back. 10 numbers will return to north at 16:01:00."},
+		{"settled after a rollback", portIn("settled", "legacy", 0), "10 numbers are on north. This cutover is closed."},
+		{"settled", portIn("settled", "speakops", 0), "10 numbers are now on SpeakOps. The cutover is complete."},
 	} {
 		if got := textOf(Of(c.k).Sentence); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s:\ngot  %s\nwant %s", c.name, got, c.want)
@@ -113,7 +113,7 @@ func TestTheSentenceDoesNotReassureFalsely(t *testing.T) {
 func TestAnOldFindingIsNotPresentedAsCurrent(t *testing.T) {
 	for name, k := range map[string]*Known{"the watch is over": portIn("flipped", "speakops", 1), "rolled back": portIn("rolled_back", "legacy", 2)} {
 		k.Cutover.Watch = &admin.Watch{Finding: "works", Says: "the new side works", Over: k.Cutover.Phase == "flipped"}
-		if got := Of(k).Watched; textOf(got) != "Last finding before the watch ended: the new side works." || got[0].Class == "good" {
+		if got := Of(k).Watched; textOf(got) != "Last result before monitoring ended: the new side works." || got[0].Class == "good" {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}

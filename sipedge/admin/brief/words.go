@@ -46,7 +46,7 @@ func Both(t, now time.Time, zone *time.Location) string {
 
 // Dayed is a time of day, with its day where that is another one than now.
 func Dayed(t, now time.Time, zone *time.Location) string {
-	const day = "2 January"
+	const day = "January 2"
 	if t, now = t.In(zone), now.In(zone); t.Format(time.DateOnly) != now.Format(time.DateOnly) {
 		return t.Format(day) + ", " + ClockText(t, zone)
 	}

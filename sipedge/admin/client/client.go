@@ -62,7 +62,7 @@ func (e *Unreachable) Error() string {
 	if errors.As(e.Err, &out) {
 		text = out.Err.Error()
 	}
-	return fmt.Sprintf("%s gives no answer: %s; see whether the edge runs and whether admin.listen is this address", e.Edge, text)
+	return fmt.Sprintf("cannot reach %s: %s; check that the edge is running and that admin.listen matches this address", e.Edge, text)
 }
 
 // Unwrap is why.
@@ -75,7 +75,7 @@ func New(o Options) (*Client, error) {
 		return nil, err
 	}
 	if base.Scheme == "http" && !local(base.Hostname()) && o.Token != "" && !o.Insecure {
-		return nil, fmt.Errorf("%s: the token would travel in the clear; write https://, or tunnel to the edge with ssh -L", base)
+		return nil, fmt.Errorf("%s: refusing to send the token over unencrypted HTTP; use https://, or tunnel to the edge with ssh -L", base)
 	}
 	c := &Client{base: base, token: o.Token, within: o.Within, http: &http.Client{
 		Transport:     o.Transport,
@@ -99,7 +99,7 @@ func parse(edge string) (*url.URL, error) {
 	if !strings.Contains(edge, "://") {
 		host, _, err := net.SplitHostPort(edge)
 		if err != nil {
-			return nil, fmt.Errorf("%.80q is no address of an edge; write https://host:port", edge)
+			return nil, fmt.Errorf("invalid edge address %.80q; use https://host:port", edge)
 		}
 		if edge = "https://" + edge; local(host) {
 			edge = "http" + strings.TrimPrefix(edge, "https")
@@ -107,7 +107,7 @@ func parse(edge string) (*url.URL, error) {
 	}
 	u, err := url.Parse(edge)
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || u.User != nil || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-		return nil, errors.New("an edge is written as https://host:port, without a path, a user or a question")
+		return nil, errors.New("invalid edge address; use https://host:port, without a path, credentials or query string")
 	}
 	u.Path = ""
 	return u, nil
@@ -162,7 +162,7 @@ func (c *Client) Do(ctx context.Context, method, path string, query url.Values, 
 		return nil
 	}
 	if err := json.Unmarshal(answer, out); err != nil {
-		return &Unreachable{c.Edge(), fmt.Errorf("what answers there is no edge of this version: %w", err)}
+		return &Unreachable{c.Edge(), fmt.Errorf("unexpected response; the server is not an edge or runs an incompatible version: %w", err)}
 	}
 	return nil
 }
@@ -231,7 +231,7 @@ func problemIn(edge string, w *http.Response, body []byte) error {
 	var p admin.Problem
 	kind, _, _ := mime.ParseMediaType(w.Header.Get("Content-Type"))
 	if kind != "application/problem+json" || json.Unmarshal(body, &p) != nil || p.Because == "" {
-		return &Unreachable{edge, fmt.Errorf("what answers there (%s) is no edge, or an older one", w.Status)}
+		return &Unreachable{edge, fmt.Errorf("unexpected response (%s); the server is not an edge or runs an older version", w.Status)}
 	}
 	return &p
 }
