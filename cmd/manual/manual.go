@@ -24,53 +24,66 @@ func Pages() (all []Page) {
 		name  string
 		pages [][2]string
 	}{
-		{"Something is wrong", [][2]string{
-			{"trouble", "calls fail, are silent, or do not come: where to look"},
-			{"stuck", "when a cutover is stuck, and what leads on"},
-			{"reasons", "every because: what it means, and what to do"},
-			{"calls", "why a call went where it went: calls, ladders, explain"},
-			{"backup", "backup, restore, and what to do after a loss"},
+		{"Get started", [][2]string{
+			{"first-call", "Run the demo and watch a cutover"},
+			{"edge", "Install, configure and start an edge"},
+			{"trunks", "Connect carriers and gateways"},
+			{"numbers", "Import, export and compare number records in CSV, Excel or JSON"},
+			{"first-port", "Port your first number"},
+			{"cutoverctl", "Set up tokens and profiles for the command-line client"},
+			{"console", "Manage ports, calls and numbers in a browser"},
 		}},
-		{"Begin", [][2]string{
-			{"first-call", "a first call and a cutover on this machine, and the way of a call"},
-			{"edge", "a real edge: install, configure, check, start"},
-			{"trunks", "let a carrier in, name the gateways, encrypt"},
-			{"numbers", "import, export and compare number records: CSV, Excel, JSON"},
-			{"daily", "switch a number with one command, run many ports at once, hold every flip"},
-			{"history", "see who changed a number; overrides; changes that need a second person"},
-			{"forwarding", "reach legacy lines and voice platforms: destinations, gateway passwords, presets, STIR/SHAKEN"},
-			{"qa", "test calls with one command or with SIPp"},
-			{"words", "the vocabulary"},
+		{"How-to guides: porting", [][2]string{
+			{"orders", "Create port orders and track the LOA, CSR, LSR, FOC date and E911"},
+			{"customers", "Email customers about their ports and give them a status page"},
+			{"carriers", "Check portability and import orders from a carrier's API"},
+			{"cutovers", "Plan, approve, arm, flip, roll back and settle a cutover"},
+			{"daily", "Switch numbers without a port, run batches and hold flips"},
+			{"partial-ports", "Port part of an account and handle the BTN"},
+			{"toll-free", "Move toll-free numbers to a new RespOrg"},
+			{"evidence", "Confirm a port from live calls, find stale routing and replay calls"},
+			{"lookups", "Look up LRNs and SPIDs in NPAC data and detect unauthorized port-outs"},
+			{"leaving", "Verify, reject or release port-out requests"},
 		}},
-		{"Move numbers", [][2]string{
-			{"cutovers", "move numbers at one instant: plan, approve, arm, flip, roll back, settle"},
-			{"orders", "port orders: what to tell them, and when"},
-			{"carriers", "whether a number can be taken over, and port orders that come from a carrier's API"},
-			{"evidence", "calls that prove a port, carriers that are late, and last week's calls through tomorrow's plan"},
-			{"lookups", "which network serves a number: LRN lookups, proof of a port, unauthorized port-outs"},
-			{"leaving", "numbers that another carrier asks for: refuse or release them in time"},
-			{"console", "cutovers, calls and numbers in a browser, also on a telephone"},
-			{"cutoverctl", "tokens, people and commands"},
+		{"How-to guides: calls", [][2]string{
+			{"forwarding", "Forward calls to phone lines, PBXs and voice platforms"},
+			{"history", "Override a number's routing, see who changed it and approve changes"},
+			{"media", "Relay RTP, handle NAT, bridge SRTP and measure audio quality"},
+			{"fax", "Route fax numbers and T.38"},
+			{"qa", "Place test calls with cutoverctl or SIPp"},
 		}},
-		{"Run edges", [][2]string{
-			{"configuration", "every key with its default"},
-			{"operate", "start, reload, drain, stop; signals, health, exit codes"},
-			{"upgrade", "deb and rpm, and one edge after the other"},
-			{"containers", "an image, Docker Compose, Kubernetes"},
-			{"redis", "what Redis must keep, its users and rights"},
-			{"security", "who may call, passwords, certificates, firewall, limits"},
-			{"limits", "what is built in, and where the rest is set"},
-			{"media", "RTP through the edge, ports, quality"},
-			{"testlines", "numbers that the edge answers itself"},
-			{"telemetry", "alerts and what to do; traces, dashboards, Homer"},
-			{"metrics", "every metric, and what it counts"},
-			{"records", "decision records, call detail records, audit"},
+		{"How-to guides: operations", [][2]string{
+			{"upgrade", "Install, upgrade and downgrade the deb or rpm package"},
+			{"containers", "Run in Docker or Kubernetes"},
+			{"operate", "Reload, restart, drain and stop an edge"},
+			{"redis", "Configure Redis and its users"},
+			{"managed-redis", "Use ElastiCache or another managed Redis service"},
+			{"security", "Authenticate trunks, renew certificates, and set limits and firewall rules"},
+			{"telemetry", "Set up Prometheus, tracing and Homer, and respond to alerts"},
+			{"backup", "Back up, restore and recover from data loss"},
 		}},
-		{"Build on it", [][2]string{
-			{"api", "the admin API for other programs"},
-			{"performance", "how to measure, and what was measured"},
-			{"architecture", "edges, Redis and cutovers in one picture"},
-			{"code", "packages and tests"},
+		{"How-to guides: troubleshooting", [][2]string{
+			{"trouble", "Fix failed calls, missing calls and audio problems"},
+			{"stuck", "Fix a cutover that is not progressing"},
+			{"calls", "Trace a call and explain its routing"},
+		}},
+		{"Reference", [][2]string{
+			{"glossary", "Industry terms and sipedge terms"},
+			{"configuration", "All configuration keys and their defaults"},
+			{"words", "Number record fields"},
+			{"findings", "Lint errors and warnings, and how to fix them"},
+			{"reasons", "Reason codes for routed and rejected calls"},
+			{"records", "Decision records, CDRs and audits"},
+			{"metrics", "Prometheus metrics"},
+			{"api", "The admin API"},
+			{"testlines", "Built-in test lines"},
+			{"limits", "Built-in limits"},
+			{"performance", "Benchmark results and methods"},
+		}},
+		{"Concepts", [][2]string{
+			{"architecture", "How edges, Redis and cutovers work together"},
+			{"stir-shaken", "How the edge handles STIR/SHAKEN"},
+			{"code", "How the code and tests are organized"},
 		}},
 	} {
 		for _, p := range part.pages {
@@ -101,7 +114,7 @@ func Print(out io.Writer, word string) error {
 	} else if err == nil {
 		text = l.page(page)
 	} else if text = l.places(word); text == "" {
-		return fmt.Errorf("no page of the manual is called %q or has that; manual without a word lists the pages", word)
+		return fmt.Errorf("no manual page matches %q; run the manual command without arguments to list the pages", word)
 	}
 	_, err := io.WriteString(out, text)
 	return err
@@ -122,7 +135,7 @@ func (l *layout) contents() string {
 		}
 		fmt.Fprintf(l, "  %-14s %s\n", p.Name, p.About)
 	}
-	l.WriteString("\nmanual PAGE prints one; manual WORD... finds what the pages say about these words.\n")
+	l.WriteString("\nUse \"manual PAGE\" to read a page, or \"manual WORD...\" to search all pages.\n")
 	return l.String()
 }
 
@@ -133,7 +146,7 @@ func (l *layout) places(text string) string {
 		return ""
 	}
 	if !whole {
-		l.WriteString("No place speaks of all that. The nearest:\n\n")
+		l.WriteString("No result contains all of those words. Closest matches:\n\n")
 	}
 	for _, p := range best {
 		l.WriteString(l.bold(p.Page) + ": " + p.Heading + "\n")

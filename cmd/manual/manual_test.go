@@ -76,10 +76,10 @@ func TestLinksLeadSomewhere(t *testing.T) {
 func TestPrint(t *testing.T) {
 	for _, c := range []struct{ word, want, fails string }{
 		{"", "first-call", ""},
-		{"trunks", "Trunks, and gateways\n", ""},
-		{"trunks.md", "Trunks, and gateways\n", ""},
+		{"trunks", "Connect trunks and gateways\n", ""},
+		{"trunks.md", "Connect trunks and gateways\n", ""},
 		{"Losing_Provider", "words: ", ""},
-		{"blorgh", "", `no page of the manual is called "blorgh"`},
+		{"blorgh", "", `no manual page matches "blorgh"`},
 	} {
 		var out strings.Builder
 		err := Print(&out, c.word)
