@@ -26,8 +26,8 @@ func TestLimitsOfTheManual(t *testing.T) {
 		t.Errorf("a cutover has %d numbers at most, and an order %d", cutover.MaxList, order.MaxNumbers)
 	}
 	for what, most := range map[string]int{
-		"numbers of one order, and of one cutover": order.MaxNumbers, "cutovers that are live at once": cutover.MaxCutovers, "edges on one Redis": cutover.MaxMembers,
-		"gateways tried for one call": routing.MaxAttempts, "header fields of a SIP message": gate.MaxHeaders, "bytes of one header field": gate.MaxLine, "bytes of a start line": gate.MaxStartLine,
+		"Numbers per order or cutover": order.MaxNumbers, "Live cutovers": cutover.MaxCutovers, "Edges per Redis deployment": cutover.MaxMembers,
+		"Gateway attempts per call": routing.MaxAttempts, "Headers per SIP message": gate.MaxHeaders, "Bytes per SIP header": gate.MaxLine, "Bytes per SIP start line": gate.MaxStartLine,
 	} {
 		if row := message.NewPrinter(language.English).Sprintf("| %s | %d |", what, most); !strings.Contains(string(page), row) {
 			t.Errorf("limits.md lacks %s", row)

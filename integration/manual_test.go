@@ -24,7 +24,7 @@ func TestCallsOfTheManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, _ := strings.Cut(string(text), "| caller's FILE |")
+	_, table, _ := strings.Cut(string(text), "| Caller scenario |")
 	table, _, _ = strings.Cut(table, "\n\n")
 	rows := strings.Split(table, "\n")[2:]
 	if len(rows) < 25 {

@@ -64,7 +64,7 @@ func TestPackages(t *testing.T) {
 	}
 	key, err := os.ReadFile(at("etc/sipedge/token.key"))
 	must(t, err)
-	if out := runIn(t, "/", nil, at("usr/bin/cutoverctl"), "manual", "first-call"); !strings.HasPrefix(out, "A first call") {
+	if out := runIn(t, "/", nil, at("usr/bin/cutoverctl"), "manual", "first-call"); !strings.HasPrefix(out, "Quickstart") {
 		t.Errorf("the manual begins with\n%.200s", out)
 	}
 	if out := runIn(t, "/", nil, at("usr/bin/sipedge"), "version"); !strings.HasPrefix(out, "sipedge 1.0.0 ") || !strings.Contains(out, "\ncommit ") {

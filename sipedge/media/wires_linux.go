@@ -164,7 +164,8 @@ const (
 	napMillis = 100
 	// gather is how long a loop that is busy lets packets come together: a
 	// wake-up for each would cost more than its relaying. They wait for half as long
-	// again: a thread takes its time to wake up.
+	// again: a thread takes its time to wake up. Doubling it saves only 4% of the CPU
+	// time and nearly doubles the delay.
 	gather = 100 * time.Microsecond
 	busy   = 4 // packets in a round from which gathering pays
 )

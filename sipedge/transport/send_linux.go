@@ -39,6 +39,9 @@ func (a *sendArgs) fill(bytes []byte, messages []outgoing, six bool) int {
 
 // sendMany passes the first messages to the kernel in one system call and returns how many it
 // accepted. Only one goroutine calls it at a time.
+//
+// It does not use UDP segmentation offload, which saves under 2% with messages of varying
+// sizes and hides them from packet captures on the host.
 func (k *kernelSocket) sendMany(bytes []byte, messages []outgoing) int {
 	n := k.out.fill(bytes, messages, k.six)
 	if !k.enter() {
