@@ -240,7 +240,7 @@ func (a *Auditor) CDR(c CDR) {
 			}
 			return
 		}
-		a.found("two_cdrs", []string{before.Where, c.Where}, "call %s has two call detail records", c.Call)
+		a.found("two_cdrs", []string{before.Where, c.Where}, "call %s has two CDRs", c.Call)
 		return
 	}
 	a.ended[c.Call] = &c

@@ -57,12 +57,12 @@ func overridden(side routing.RoutingAuthority) func(*Auditor, *Decision) (string
 	return func(_ *Auditor, d *Decision) (string, bool) {
 		switch {
 		case d.Authority != side.String():
-			return "that word is for the other side", true
+			return "that override is for the other side", true
 		case d.OverrideFrom.IsZero() || d.OverrideUntil.IsZero():
 			return "", false
 		case d.Interval.Earliest.Before(d.OverrideFrom) || !d.Interval.Latest.Before(d.OverrideUntil):
-			return "the override is in force from " + d.OverrideFrom.UTC().Format(time.RFC3339Nano) + " until " + d.OverrideUntil.UTC().Format(time.RFC3339Nano) +
-				", and the call was decided within " + span(d.Interval), true
+			return "the override applies from " + d.OverrideFrom.UTC().Format(time.RFC3339Nano) + " until " + d.OverrideUntil.UTC().Format(time.RFC3339Nano) +
+				", and the call was routed within " + span(d.Interval), true
 		}
 		return "", true
 	}
@@ -72,9 +72,9 @@ func overridden(side routing.RoutingAuthority) func(*Auditor, *Decision) (string
 func testOverride(a *Auditor, d *Decision) (string, bool) {
 	switch {
 	case d.Forced == "":
-		return "nobody asked for a side", true
+		return "the caller did not request a side", true
 	case d.Forced != d.Authority:
-		return "the caller asked for " + d.Forced, true
+		return "the caller requested " + d.Forced, true
 	case a.trusts != nil && !a.trusts[d.Trunk].TestOverride:
 		return "trunk " + d.Trunk + " is not trusted to choose a side", true
 	}
@@ -89,9 +89,9 @@ const becauseTestLine = "test_line"
 func testLine(a *Auditor, d *Decision) (string, bool) {
 	switch {
 	case d.Number != "":
-		return "what was dialled is a public number, and somebody holds it", true
+		return "the dialed number is a public number, not a test line", true
 	case a.trusts != nil && !a.trusts[d.Trunk].TestOverride:
-		return "trunk " + d.Trunk + " is not trusted to choose where its calls go", true
+		return "trunk " + d.Trunk + " is not trusted to choose a destination", true
 	}
 	return "", true
 }
@@ -106,9 +106,9 @@ func replaces(*Auditor, *Decision) (string, bool) { return "", false }
 func psap(a *Auditor, d *Decision) (string, bool) {
 	switch {
 	case !d.PSAP:
-		return "it was no emergency call-back", true
+		return "it was not a PSAP callback", true
 	case a.trusts != nil && !a.trusts[d.Trunk].PSAP:
-		return "trunk " + d.Trunk + " is not trusted with emergency call-backs", true
+		return "trunk " + d.Trunk + " is not trusted for PSAP callbacks", true
 	}
 	return "", true
 }
@@ -123,9 +123,9 @@ func loopGuard(a *Auditor, d *Decision) (string, bool) {
 	case d.Authority != routing.SpeakOps.String():
 		return "it was sent to the legacy side again", true
 	case !d.Looped:
-		return "the guard had recognised nothing", true
+		return "no loop was detected", true
 	case d.Customer == "":
-		return "no customer of ours has the number", true
+		return "the number is not assigned to a customer", true
 	case len(d.Chain) > 0:
 		return a.chained(d)
 	}
@@ -141,7 +141,7 @@ const chainWindow = 12 * time.Second
 // legacy call to the number has rung meanwhile.
 func (a *Auditor) chained(d *Decision) (string, bool) {
 	if len(d.Chain) < routing.LoopDepth-1 || d.Caller == "" {
-		return "too few calls came before it, or callers whom nothing tells apart", true
+		return "too few calls preceded it, or the caller is anonymous", true
 	}
 	next := d
 	for _, call := range slices.Backward(d.Chain) {
@@ -151,11 +151,11 @@ func (a *Auditor) chained(d *Decision) (string, bool) {
 		}
 		switch between := next.At.Sub(leg.At); {
 		case leg.Edge != d.Edge || leg.Number != d.Number || leg.Caller != d.Caller:
-			return "call " + call + " before it has another edge, number or caller", true
+			return "the preceding call " + call + " has a different edge, number or caller", true
 		case between < -nearby || between > chainWindow:
-			return "call " + call + " did not begin shortly before the next one", true
+			return "call " + call + " did not start shortly before the next one", true
 		case a.heard(call, next.At.Add(-nearby)):
-			return "call " + call + " had rung or ended before the next one came", true
+			return "call " + call + " rang or ended before the next one arrived", true
 		}
 		next = leg
 	}
@@ -165,7 +165,7 @@ func (a *Auditor) chained(d *Decision) (string, bool) {
 			continue
 		}
 		if c.Ringing.After(next.At.Add(nearby)) && c.Ringing.Before(d.At.Add(-nearby)) {
-			return "call " + leg.Call + " rang at legacy meanwhile", true
+			return "call " + leg.Call + " rang on the legacy side in the meantime", true
 		}
 	}
 	return "", true
@@ -209,7 +209,7 @@ func (a *Auditor) legOpen(d *Decision) (string, bool) {
 		}
 	}
 	if legs < want {
-		return "no leg of ours to the legacy side was open for it", true
+		return "no outbound leg to the legacy side was open for it", true
 	}
 	return "", true
 }
@@ -231,15 +231,15 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		holder = routing.SpeakOps
 	}
 	if c.Authority != holder.Other().String() {
-		return "it is for calls that " + holder.Other().String() + " takes over"
+		return "that exception only sends calls to " + holder.Other().String()
 	}
 	if t := a.known.of(d.Number); t != nil && !d.Interval.Latest.Before(t.since) {
 		if holds, sure := t.line.During(d.Interval); !sure || holds != holder {
-			return "by the journal " + holds.String() + " held the number"
+			return "the journal shows that " + holds.String() + " had routing authority"
 		}
 	}
 	if holder == routing.Legacy && !slices.Contains(early, d.State) {
-		return "its port stood at " + d.State
+		return "its porting_state was " + d.State
 	}
 	tried := map[string]bool{}
 	for _, at := range c.Attempts {
@@ -250,11 +250,11 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		gone := slices.Contains(letGo, at.Code)
 		down := at.Code == 0 || at.Code == 408 || at.Code >= 500 && at.Code < 600
 		if holder == routing.Legacy && !gone || holder == routing.SpeakOps && !down {
-			return "gateway " + at.Gateway + " of " + holder.String() + " did not fail in that way (" + at.Result + ")"
+			return "gateway " + at.Gateway + " on the " + holder.String() + " side did not fail with a qualifying response (" + at.Result + ")"
 		}
 	}
 	if len(tried) < len(d.Gateways) {
-		return "not every gateway of " + holder.String() + " was asked first"
+		return "not every gateway on the " + holder.String() + " side was tried first"
 	}
 	return ""
 }
@@ -284,11 +284,11 @@ func (a *Auditor) carriedAsDecided(d *Decision, c *CDR) {
 		}
 	}
 	if c.Authority != "" && c.Authority != d.Authority {
-		a.found("cdr_differs", where, "call %s was decided for %s and carried by %s", d.Call, d.Authority, c.Authority)
+		a.found("cdr_differs", where, "call %s was routed to %s but carried by %s", d.Call, d.Authority, c.Authority)
 	}
 	for _, at := range c.Attempts {
 		if len(d.Gateways) > 0 && !slices.Contains(d.Gateways, at.Gateway) {
-			a.found("another_side", where, "call %s was decided for %s by %v and tried gateway %s", d.Call, d.Authority, d.Gateways, at.Gateway)
+			a.found("another_side", where, "call %s was routed to %s through %v but tried gateway %s", d.Call, d.Authority, d.Gateways, at.Gateway)
 			return
 		}
 	}

@@ -116,8 +116,8 @@ func (a *Auditor) byHolder() {
 		a.totals.ByHolder++
 		holds, sure := t.line.During(d.Interval)
 		if !sure || holds.String() != d.Authority {
-			a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within %s (%s), when by the journal %s held it%s", d.Number, d.Authority,
-				span(d.Interval), d.Because, holds, map[bool]string{false: " until a step inside that interval"}[sure])
+			a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within %s (%s), but the journal shows that %s had routing authority%s", d.Number, d.Authority,
+				span(d.Interval), d.Because, holds, map[bool]string{false: " until a flip within that interval"}[sure])
 			continue
 		}
 		t.saw(d)
@@ -139,7 +139,7 @@ func (a *Auditor) asRevised(d *Decision) bool {
 			a.unproved("calls decided by a revision that is later than all in the journal")
 			return false
 		}
-		a.found("not_committed", []string{d.Where}, "%s was decided by revision %d, which the journal never committed", d.Number, d.Revision)
+		a.found("not_committed", []string{d.Where}, "%s was routed by revision %d, which has no commit in the journal", d.Number, d.Revision)
 		return false
 	}
 	b := a.chain.bodies[k.id]
@@ -157,7 +157,7 @@ func (a *Auditor) asRevised(d *Decision) bool {
 		line, err := routing.NewTimeline(d.Revision, c.First, turns...)
 		holds, sure := line.During(d.Interval)
 		if err != nil || !sure || holds.String() != d.Authority {
-			a.found("not_the_holder", []string{d.Where, k.Where}, "%s was carried by %s within %s, when revision %d gives it to %s", d.Number, d.Authority, span(d.Interval), d.Revision, holds)
+			a.found("not_the_holder", []string{d.Where, k.Where}, "%s was carried by %s within %s, but revision %d routes it to %s", d.Number, d.Authority, span(d.Interval), d.Revision, holds)
 			return false
 		}
 	}

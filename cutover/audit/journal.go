@@ -68,13 +68,13 @@ func (e *Entry) number() (generation, place uint64) {
 func (a *Auditor) Entry(e Entry) {
 	a.totals.Entries++
 	if e.sum() != e.Hash {
-		a.found("journal_changed", []string{e.Where}, "entry %s does not have its hash: it was changed after it was written", e.ID)
+		a.found("journal_changed", []string{e.Where}, "entry %s does not match its hash: it was modified after it was written", e.ID)
 		return
 	}
 	if before := a.chain.entries[e.ID]; before == nil {
 		a.chain.entries[e.ID] = &e
 	} else if before.Hash != e.Hash {
-		a.found("journal_differs", []string{before.Where, e.Where}, "entry %s is one thing in one journal and another in the other", e.ID)
+		a.found("journal_differs", []string{before.Where, e.Where}, "entry %s differs between two copies of the journal", e.ID)
 	}
 }
 
@@ -183,7 +183,7 @@ func (a *Auditor) readChain() {
 	for _, n := range slices.Sorted(maps.Keys(c.committed)) {
 		k := c.committed[n]
 		if e := aborted[k.id]; e != nil {
-			a.found("committed_and_aborted", []string{k.Where, e.Where}, "revision %d (%s) was committed and aborted", n, k.id)
+			a.found("committed_and_aborted", []string{k.Where, e.Where}, "revision %d (%s) was both committed and aborted", n, k.id)
 		}
 		a.follows(n, k)
 	}
@@ -239,9 +239,9 @@ func (a *Auditor) linked(order []*Entry) {
 		before := a.chain.entries[fmt.Sprintf("%d-%d", g, p-1)]
 		switch {
 		case p > 1 && before != nil && e.Previous != before.Hash:
-			a.found("journal_broken", []string{before.Where, e.Where}, "entry %s does not follow %s", e.ID, before.ID)
+			a.found("journal_broken", []string{before.Where, e.Where}, "entry %s does not link to %s", e.ID, before.ID)
 		case p == 1 && e.get("kind") != "generation":
-			a.found("journal_broken", []string{e.Where}, "entry %s does not begin a generation", e.ID)
+			a.found("journal_broken", []string{e.Where}, "entry %s is not a valid first entry of a generation", e.ID)
 		case i > 0 && e.Previous != "" && !hashes[e.Previous]:
 			a.unproved("entries of the journal are missing before one that is there")
 		}
@@ -256,7 +256,7 @@ func (a *Auditor) commits(e *Entry) {
 	}
 	before := a.chain.committed[n]
 	if before != nil && before.id != e.get("revision") {
-		a.found("two_chains", []string{before.Where, e.Where}, "revision %d is %s, and it is %s", n, before.id, e.get("revision"))
+		a.found("two_chains", []string{before.Where, e.Where}, "revision %d was committed twice, as %s and as %s", n, before.id, e.get("revision"))
 		return
 	}
 	if before == nil {
@@ -281,7 +281,7 @@ func (a *Auditor) follows(n uint64, k *commit) {
 	case prev == nil:
 		return
 	case next.Previous != prev.ID:
-		a.found("two_chains", []string{before.Where, k.Where}, "revision %d follows %s, and revision %d is %s", n, next.Previous, n-1, prev.ID)
+		a.found("two_chains", []string{before.Where, k.Where}, "revision %d follows %s, but revision %d is %s", n, next.Previous, n-1, prev.ID)
 		return
 	}
 	for _, c := range next.Schedule {
@@ -291,7 +291,7 @@ func (a *Auditor) follows(n uint64, k *commit) {
 		}
 		d := differs(was, c.Turns)
 		if !d.IsZero() && !d.After(k.at()) && k.get("because") != "recovery" {
-			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s from %s on, and was committed at %s",
+			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s starting %s, but was not committed until %s",
 				n, c.ID, d.Format(time.RFC3339Nano), k.at().Format(time.RFC3339Nano))
 		}
 	}

@@ -96,13 +96,13 @@ func (a *Auditor) shows(number string, t *truth, calls []*Decision) {
 	at := sort.Search(len(calls)-1, func(n int) bool { return a.check(t, calls[:n+1]) == porcupine.Illegal })
 	late := calls[at]
 	where := []string{late.Where}
-	says := "before any cutover had agreed to it"
+	says := "before any cutover allowed it"
 	for _, d := range slices.Backward(calls[:at]) {
 		if d.Authority != late.Authority && !a.window(d).Latest.After(a.window(late).Earliest) {
-			where, says = []string{d.Where, late.Where}, "after "+d.Authority+" had carried one"
+			where, says = []string{d.Where, late.Where}, "after "+d.Authority+" had already carried one"
 			break
 		}
 	}
-	a.found("no_single_instant", where, "%s: a call within %s was carried by %s %s; with the %d turns of its cutovers no order of the calls explains that",
+	a.found("no_single_instant", where, "%s: a call within %s was carried by %s %s; no ordering of the calls is consistent with its %d scheduled flips",
 		number, span(a.window(late)), late.Authority, says, len(t.turns))
 }

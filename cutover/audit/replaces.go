@@ -18,6 +18,6 @@ func (a *Auditor) crossedForReplaces(d *Decision, c *CDR) {
 	case c.ByToken:
 		a.unproved("calls by replaces of which only another edge has a record")
 	case slices.ContainsFunc(c.Attempts, func(at Attempt) bool { return slices.Contains(d.Gateways, at.Gateway) && at.Code != 481 }):
-		wrong("a gateway of " + d.Authority + " did not answer 481")
+		wrong("a gateway on the " + d.Authority + " side did not respond with 481")
 	}
 }

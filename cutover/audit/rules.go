@@ -18,7 +18,7 @@ type stepped struct {
 // decisions must name one side.
 func (a *Auditor) oneSide(d *Decision) {
 	if before := a.decided[d.Call]; before != nil {
-		a.found("both_sides", []string{before.Where, d.Where}, "call %s has two decisions, for %s and for %s", d.Call, before.Authority, d.Authority)
+		a.found("both_sides", []string{before.Where, d.Where}, "call %s has two routing decisions, %s and %s", d.Call, before.Authority, d.Authority)
 	}
 	a.decided[d.Call] = d
 	key := txKey{d.SIPCallID, d.Branch, d.Source}
@@ -31,7 +31,7 @@ func (a *Auditor) oneSide(d *Decision) {
 		return
 	}
 	if before.Authority != d.Authority && before.Call != d.Call {
-		a.found("both_sides", []string{before.Where, d.Where}, "one INVITE (Call-ID %s) was carried to %s and to %s", d.SIPCallID, before.Authority, d.Authority)
+		a.found("both_sides", []string{before.Where, d.Where}, "one INVITE (Call-ID %s) was sent to both %s and %s", d.SIPCallID, before.Authority, d.Authority)
 	}
 }
 
@@ -71,7 +71,7 @@ func (a *Auditor) forward(d *Decision) {
 	if d.Interval.Mid().Sub(before.Interval.Mid()) < shuffled {
 		return
 	}
-	a.found("revision_goes_back", []string{before.Where, d.Where}, "edge %s decided %s by revision %d after it had decided by %d", d.Edge, d.Number, d.Revision, before.Revision)
+	a.found("revision_goes_back", []string{before.Where, d.Where}, "edge %s routed %s by revision %d after it had already used revision %d", d.Edge, d.Number, d.Revision, before.Revision)
 }
 
 // holder: with the schedule at hand, a number in a cutover is carried only by who
@@ -101,7 +101,7 @@ func (a *Auditor) holder(d *Decision) {
 	}
 	holds, sure := t.During(d.Interval)
 	if !sure || holds.String() != d.Authority {
-		a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within [%s, %s], when revision %d gives it to %s (sure: %v)", d.Number, d.Authority,
+		a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within [%s, %s], but revision %d routes it to %s (certain: %v)", d.Number, d.Authority,
 			d.Interval.Earliest.UTC().Format("15:04:05.000000"), d.Interval.Latest.UTC().Format("15:04:05.000000"), d.Revision, holds, sure)
 	}
 }
@@ -118,7 +118,7 @@ func (a *Auditor) flips() {
 				continue
 			}
 			if before.Interval.Earliest.After(after.Interval.Latest) {
-				a.found("flip_goes_back", []string{after.Where, before.Where}, "%s was cut over under revision %d, and a later call still went to %s",
+				a.found("flip_goes_back", []string{after.Where, before.Where}, "%s was cut over under revision %d, but a later call still went to %s",
 					key.number, key.revision, before.Authority)
 			}
 		}
@@ -135,7 +135,7 @@ func (a *Auditor) retry(d *Decision) {
 	if before := a.retries[key]; before != nil && before.Number == d.Number && before.Authority != d.Authority {
 		a.totals.StraddlingRetries++
 		if len(a.totals.Retries) < maxShown {
-			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s tried %s to %s again: %s by %s, then %s by %s",
+			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s retried a call from %s to %s: %s by %s, then %s by %s",
 				d.Trunk, d.CallKey, d.Number, before.Authority, before.Because, d.Authority, d.Because), []string{before.Where, d.Where}})
 		}
 	}

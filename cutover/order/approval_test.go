@@ -66,7 +66,7 @@ func TestApprovalIsVoidAfterAnyEdit(t *testing.T) {
 			edits[rapid.SampledFrom([]string{"an edit of an order", "an edit of a plan"}).Draw(t, "edit")](&o, &p)
 		}
 		err = MayAct(ToArm(&o, &p), cyd, []Approval{approval}, now, policy)
-		if err == nil || !strings.Contains(err.Error(), "edited since") {
+		if err == nil || !strings.Contains(err.Error(), "changed afterward") {
 			t.Fatalf("after %s: %v", name, err)
 		}
 	})
@@ -101,14 +101,14 @@ func TestWhoMayDoWhat(t *testing.T) {
 		want     string
 	}{
 		{"an approver", arm, bo, good, ""},
-		{"an operator", arm, cyd, good, "role approver"},
-		{"a viewer", arm, Person{"vi", Viewer}, good, "role approver"},
+		{"an operator", arm, cyd, good, "approver role"},
+		{"a viewer", arm, Person{"vi", Viewer}, good, "approver role"},
 		{"the author", arm, Person{"anna", Approver}, good, "a second person"},
-		{"nobody", arm, Person{"", Approver}, good, "may not approve"},
-		{"no rehearsal", arm, bo, nil, "nothing was rehearsed"},
-		{"an old one", arm, bo, &old, "is older than"},
+		{"nobody", arm, Person{"", Approver}, good, "cannot approve"},
+		{"no rehearsal", arm, bo, nil, "has not been rehearsed"},
+		{"an old one", arm, bo, &old, "old; rehearse again"},
 		{"another one", arm, bo, &other, "rehearse again"},
-		{"one that failed", arm, bo, &failed, "no test call went to speakops"},
+		{"one that failed", arm, bo, &failed, "no test call was placed to speakops"},
 		{"a rollback needs none", back, bo, nil, ""},
 	} {
 		_, err := Approve(c.proposal, c.by, c.r, now, policy)
@@ -133,13 +133,13 @@ func TestWhoMayDoWhat(t *testing.T) {
 	}{
 		{"an operator", arm, cyd, []Approval{word}, now, ""},
 		{"the author", arm, anna, []Approval{word}, now, ""},
-		{"the approver alone", arm, bo, []Approval{word}, now, "it takes two"},
-		{"a viewer", arm, Person{"vi", Viewer}, []Approval{word}, now, "may only look"},
-		{"nobody approved", arm, cyd, nil, now, "nobody approved it"},
-		{"no approver's word", arm, cyd, []Approval{forged}, now, "may not approve"},
+		{"the approver alone", arm, bo, []Approval{word}, now, "a second person is required"},
+		{"a viewer", arm, Person{"vi", Viewer}, []Approval{word}, now, "has read-only access"},
+		{"nobody approved", arm, cyd, nil, now, "not approved yet"},
+		{"no approver's word", arm, cyd, []Approval{forged}, now, "does not have the approver role"},
 		{"too late", arm, cyd, []Approval{word}, now.Add(time.Hour), "expired"},
 		{"before it was given", arm, cyd, []Approval{word}, now.Add(-time.Second), "expired"},
-		{"a word for something else", back, cyd, []Approval{word}, now, "it is for arm"},
+		{"a word for something else", back, cyd, []Approval{word}, now, "a different action (arm)"},
 		{"a rollback", back, cyd, []Approval{word, rollback}, now, ""},
 	} {
 		err := MayAct(c.proposal, c.by, c.approvals, c.at, policy)
@@ -157,15 +157,15 @@ func TestWhoMayDoWhat(t *testing.T) {
 func TestRehearsalsFail(t *testing.T) {
 	now := at("2026-03-02T15:00:00Z")
 	for want, spoil := range map[string]func(*Rehearsal){
-		"no edge took part":                       func(r *Rehearsal) { r.Edges = nil },
-		"e1: at T, 2 of 3 numbers were asked":     func(r *Rehearsal) { r.Edges[0].Asked[1].Right = 2 },
-		"e1: before T, +12025550100: route wrong": func(r *Rehearsal) { r.Edges[0].Asked[0].Wrong = []WrongDecision{{12025550100, "route wrong"}} },
-		"e1: was not asked about after T":         func(r *Rehearsal) { r.Edges[0].Asked = r.Edges[0].Asked[:2] },
-		"e1: gateway l1 of route legacy-main: 408": func(r *Rehearsal) {
+		"no edge took part": func(r *Rehearsal) { r.Edges = nil },
+		"e1: at the flip, only 2 of 3 numbers were checked": func(r *Rehearsal) { r.Edges[0].Asked[1].Right = 2 },
+		"e1: before the flip, +12025550100: route wrong":    func(r *Rehearsal) { r.Edges[0].Asked[0].Wrong = []WrongDecision{{12025550100, "route wrong"}} },
+		"e1: routing after the flip was not checked":        func(r *Rehearsal) { r.Edges[0].Asked = r.Edges[0].Asked[:2] },
+		"e1: gateway l1 on route legacy-main: 408": func(r *Rehearsal) {
 			r.Edges[0].Probes[0] = Probe{"legacy-main", "l1", false, "408"}
 		},
 		"e1: test call to speakops: 404": func(r *Rehearsal) { r.Edges[0].Calls[1] = TestCall{routing.SpeakOps, false, "404"} },
-		"warning no_replica: x; y": func(r *Rehearsal) {
+		"warning no_replica: X. Y": func(r *Rehearsal) {
 			r.Lint.Findings = []Finding{{Name: "no_replica", Severity: Warning, Text: "x", Do: "y"}}
 		},
 	} {
@@ -189,7 +189,7 @@ func TestEdits(t *testing.T) {
 	if err != nil || edited.Revision != 2 || len(edited.Numbers) != 2 {
 		t.Fatal(edited, err)
 	}
-	if _, err := edited.Edit(next); err == nil || !strings.Contains(err.Error(), "somebody edited it meanwhile") {
+	if _, err := edited.Edit(next); err == nil || !strings.Contains(err.Error(), "another operator edited it") {
 		t.Error(err)
 	}
 	claims := edited

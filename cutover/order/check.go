@@ -36,13 +36,13 @@ func (o *Order) check(r report) {
 	party(r, "losing_provider", string(o.LosingProvider))
 	party(r, "gaining_provider", string(o.GainingProvider))
 	if o.LosingProvider != "" && routing.SameName(o.LosingProvider, o.GainingProvider) {
-		r.addf("gaining_provider", "name the provider the numbers go to", "is the losing provider too: %s", o.GainingProvider)
+		r.addf("gaining_provider", "set it to the provider that receives the numbers", "%s is also the losing provider", o.GainingProvider)
 	}
 	if o.Kind == PortIn {
 		party(r, "customer_assignment", string(o.CustomerAssignment))
 	}
 	if o.NumberType == routing.NumberTypeUnknown {
-		r.add("number_type", "is missing", "write local, mobile or toll_free: it decides which process the port follows")
+		r.add("number_type", "missing", "use local, mobile or toll_free")
 	}
 	texts(r, "note", o.Note)
 	o.Numbers.check(r.under("numbers"), o.NumberType)
@@ -55,15 +55,15 @@ func (o *Order) check(r report) {
 func (o *Order) checkBilling(r report) {
 	for key, n := range map[string]routing.PublicNumber{"billing_number": o.BillingNumber, "new_billing_number": o.NewBillingNumber} {
 		if n != 0 && !n.Valid() {
-			r.add(key, "is no E.164 number", "write it as +12025550100")
+			r.add(key, "not an E.164 number", "use the form +12025550100")
 		}
 	}
 	switch {
 	case o.NewBillingNumber == 0:
 	case o.Scope == Full:
-		r.add("new_billing_number", "nothing stays behind in a full port", "remove it, or make this a partial port")
+		r.add("new_billing_number", "a full port leaves no numbers behind that need a new BTN", "remove it, or make this a partial port")
 	case o.Numbers.Has(o.NewBillingNumber):
-		r.addf("new_billing_number", "choose a number that stays with the losing provider", "%s leaves with this order", o.NewBillingNumber)
+		r.addf("new_billing_number", "choose a number that stays with the losing provider", "%s is being ported by this order", o.NewBillingNumber)
 	}
 }
 
@@ -81,21 +81,21 @@ func (o *Order) checkList(r report) {
 func (l Numbers) check(r report, kind routing.NumberType) {
 	switch {
 	case len(l) == 0:
-		r.add("", "is empty", "an order has at least one number")
+		r.add("", "empty", "add at least one number")
 		return
 	case len(l) > MaxNumbers:
-		r.addf("", "make several orders", "%d numbers; an order has at most %d", len(l), MaxNumbers)
+		r.addf("", "split them into several orders", "%d numbers exceed the limit of %d per order", len(l), MaxNumbers)
 		return
 	}
 	var mixed, foreign int
 	country := l[0].CountryCode()
 	for i, n := range l {
 		if !n.Valid() {
-			r.addf(fmt.Sprintf("[%d]", i), "write it as +12025550100", "%d is no E.164 number", uint64(n))
+			r.addf(fmt.Sprintf("[%d]", i), "use the form +12025550100", "%d is not an E.164 number", uint64(n))
 			continue
 		}
 		if i > 0 && n <= l[i-1] {
-			r.addf(fmt.Sprintf("[%d]", i), "sort the list, each number once", "%s does not come after %s", n, l[i-1])
+			r.addf(fmt.Sprintf("[%d]", i), "sort the list and remove duplicates", "%s is out of order after %s", n, l[i-1])
 		}
 		if n.TollFree() != (kind == routing.TollFree) && kind != routing.NumberTypeUnknown {
 			if mixed++; mixed <= 3 {
@@ -104,23 +104,23 @@ func (l Numbers) check(r report, kind routing.NumberType) {
 		}
 		if n.CountryCode() != country {
 			if foreign++; foreign == 1 {
-				r.addf(fmt.Sprintf("[%d]", i), "make an order for each country: each has its own process and its own commitment",
-					"%s and %s belong to different countries", l[0], n)
+				r.addf(fmt.Sprintf("[%d]", i), "create a separate order for each country",
+					"%s and %s are in different countries", l[0], n)
 			}
 		}
 	}
 	if mixed > 3 {
-		r.addf("", "make an order of their own for them", "%d numbers of %d do not belong to number_type %s", mixed, len(l), kind)
+		r.addf("", "move them to a separate order", "%d of the %d numbers do not match number_type %s", mixed, len(l), kind)
 	}
 }
 
 func (l Numbers) misplaced(r report, n routing.PublicNumber, kind routing.NumberType) {
 	if kind == routing.TollFree {
-		r.addf("", "make another order for it: it moves by number portability, a toll-free number by its responsible organisation",
-			"%s is no toll-free number", n)
+		r.addf("", "move it to a separate order, because only toll-free numbers port by RespOrg change",
+			"%s is not a toll-free number", n)
 		return
 	}
-	r.addf("", "make another order for it: it moves by its responsible organisation, not by number portability",
+	r.addf("", "move it to a separate order, because toll-free numbers port by RespOrg change",
 		"%s is a toll-free number in an order of %s numbers", n, kind)
 }
 
@@ -139,7 +139,7 @@ func (s *Standing) check(r report) {
 		e, at := &s.Exceptions[i], r.under(fmt.Sprintf("exceptions[%d]", i))
 		e.check(at)
 		if s.exception(e.Kind) < i {
-			at.add("kind", "given twice", "keep one exception of each kind")
+			at.add("kind", "duplicate", "keep one exception of each kind")
 		}
 	}
 	if s.Cancel != nil {
@@ -150,11 +150,11 @@ func (s *Standing) check(r report) {
 	}
 	switch armed := s.PortingState == routing.Armed; {
 	case s.suspended() && s.Live.flips():
-		r.addf("porting_state", "cancel the armed revision first", "%s suspends a flip that the edges are going to make", s.PortingState)
+		r.addf("porting_state", "cancel the cutover first", "cannot be %s while a cutover is armed", s.PortingState)
 	case armed && (!s.Live.flips() || s.Live.Phase == Arming):
-		r.add("porting_state", "nothing is armed", "the state is foc_confirmed until the cutover is")
+		r.add("porting_state", "no cutover is armed", "use foc_confirmed until one is")
 	case s.Previous == routing.Armed:
-		r.add("previous", "is armed, and a pending cancellation is not", "write foc_confirmed")
+		r.add("previous", "cannot be armed while a cancellation is pending", "use foc_confirmed")
 	}
 }
 
@@ -171,17 +171,17 @@ func (l *LOA) check(r report) {
 	name(r, "version", l.Version)
 	texts(r, "signer", l.Signer)
 	if l.Signed.IsZero() {
-		r.add("signed", "is missing", "write when it was signed: 2026-02-01T00:00:00Z")
+		r.add("signed", "missing", "enter the date on which the LOA was signed, such as 2026-02-01T00:00:00Z")
 	}
 }
 
 func (f *FOC) check(r report) {
 	name(r, "version", f.Version)
 	if f.Due.IsZero() {
-		r.add("due", "is missing", "write the date and time the losing provider committed to, and its zone")
+		r.add("due", "missing", "enter the FOC date, time and time zone")
 	}
 	if !f.Until.IsZero() && !f.Due.UTC.IsZero() && !f.Until.UTC.IsZero() && !f.Until.UTC.After(f.Due.UTC) {
-		r.add("until", "is not after due", "write the end of the commitment's window, or leave it away")
+		r.add("until", "must be later than the FOC time", "enter the end of the FOC window, or omit it")
 	}
 }
 
@@ -204,7 +204,7 @@ func (l *Live) check(r report) {
 	word(r, "phase", l.Phase)
 	if b := l.Before; b != nil {
 		if b.Before != nil || b.flips() || !l.flips() {
-			r.add("before", "is no cutover that has flipped", "remove it")
+			r.add("before", "must be a cutover that has flipped", "remove it")
 		}
 	}
 }
@@ -214,13 +214,13 @@ func (l *Live) check(r report) {
 func name(r report, key, s string) {
 	switch {
 	case s == "":
-		r.add(key, "is missing", "give one")
+		r.add(key, "missing", "a value is required")
 	case len(s) > maxName:
-		r.addf(key, "shorten it", "has %d letters; at most %d fit", len(s), maxName)
+		r.addf(key, "shorten it", "%d characters exceed the limit of %d", len(s), maxName)
 	case strings.ContainsFunc(s, func(c rune) bool {
 		return !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || strings.ContainsRune("-_.:/@~+", c))
 	}):
-		r.addf(key, "use letters, digits and - _ . : / @ ~ +", "%s has a character that cannot stand in a name", quote(s))
+		r.addf(key, "use letters, digits and - _ . : / @ ~ +", "%s contains an invalid character", quote(s))
 	}
 }
 
@@ -230,13 +230,13 @@ func party(r report, key, s string) {
 	_, err := routing.ParseName(s)
 	switch {
 	case s == "":
-		r.add(key, "is missing", "give one")
+		r.add(key, "missing", "a value is required")
 	case err != nil:
-		r.addf(key, "write the name that the formula was to find", "%s is %v", quote(s), err)
+		r.addf(key, "fix the formula in the spreadsheet, or enter the name", "%s is %v", quote(s), err)
 	case len(s) > maxParty:
-		r.addf(key, "shorten it", "has %d bytes; at most %d fit", len(s), maxParty)
+		r.addf(key, "shorten it", "%d bytes exceed the limit of %d", len(s), maxParty)
 	case !utf8.ValidString(s) || strings.ContainsFunc(s, func(c rune) bool { return !unicode.IsPrint(c) }):
-		r.addf(key, "write it anew", "%s has a character that cannot be printed", quote(s))
+		r.addf(key, "retype it", "%s contains an unprintable character", quote(s))
 	}
 }
 
@@ -246,21 +246,21 @@ func word[W interface {
 }](r report, key string, w W) {
 	switch {
 	case w == "":
-		r.add(key, "is missing", oneOf(w))
+		r.add(key, "missing", oneOf(w))
 	case !known(w, string(w)):
-		r.add(key, quote(string(w))+" is not known", oneOf(w))
+		r.add(key, quote(string(w))+" is not a valid value", oneOf(w))
 	}
 }
 
 func texts(r report, key, s string) {
 	if len(s) > maxText {
-		r.addf(key, "shorten it", "has %d bytes; at most %d fit", len(s), maxText)
+		r.addf(key, "shorten it", "%d bytes exceed the limit of %d", len(s), maxText)
 	}
 }
 
 func needText(r report, key, s string) {
 	if strings.TrimSpace(s) == "" {
-		r.add(key, "is missing", "say why, in a sentence")
+		r.add(key, "missing", "enter a short explanation")
 	}
 	texts(r, key, s)
 }

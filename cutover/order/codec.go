@@ -68,7 +68,7 @@ func (d *decoder) country(n *node) {
 		}
 		var known bool
 		if d.plan, known = e164.PlanFor(f.value.text); !known {
-			d.report.at(f.line, "country", quote(f.value.text)+" is no country", "write its two letters: US, DE")
+			d.report.at(f.line, "country", quote(f.value.text)+" is not a country code", "use a two-letter code such as US or DE")
 		}
 	}
 }
@@ -96,7 +96,7 @@ func (d *decoder) resolve(w *Wall, r report, key string, zones Zones, zone strin
 		w.Zone = zone
 	}
 	if zones == nil {
-		r.add(key, "has no instant", "give utc")
+		r.add(key, "the UTC time is missing", "set utc")
 		return
 	}
 	resolved, err := w.Resolve(zones)
@@ -152,7 +152,7 @@ func DecodeEvent(data []byte, zones Zones) (Event, error) {
 	}
 	ev, ok := events[name]
 	if !ok || n.kind != mapNode {
-		d.report.at(n.line, "event", quote(name)+" is no event", oneOfEvents())
+		d.report.at(n.line, "event", quote(name)+" is not a valid event", oneOfEvents())
 		return nil, d.report.err()
 	}
 	v := reflect.New(reflect.TypeOf(ev))
@@ -178,5 +178,5 @@ func EncodeEvent(ev Event) ([]byte, error) {
 }
 
 func oneOfEvents() string {
-	return "write one of " + strings.Join(slices.Sorted(maps.Keys(events)), ", ")
+	return "use one of: " + strings.Join(slices.Sorted(maps.Keys(events)), ", ")
 }

@@ -81,20 +81,20 @@ func TestFileIsRead(t *testing.T) {
 func TestJSONIsStrict(t *testing.T) {
 	for text, want := range map[string][]string{
 		``:        {"is empty"},
-		`{`:       {"line 1: not JSON: it ends too early"},
-		`{} {}`:   {"something follows"},
-		`[]`:      {"wants keys below it, got a list"},
-		`{"a":1}`: {"a: unknown key; known here: id, kind,"},
+		`{`:       {"line 1: invalid JSON: unexpected end of input"},
+		`{} {}`:   {"unexpected data after the document"},
+		`[]`:      {"expected a mapping, got a list"},
+		`{"a":1}`: {"a: unknown key; valid keys: id, kind,"},
 		`{"id":1,"kind":"port","numbers":["+1202555010","(202) 555-0100",12025550101,"+12025550105 - +12025550102"],"revision":"x",
 			"loa":{"version":"1","signed":"yesterday"},"foc":{"due":"2026-03-08T02:30 America/Chicago"},"live":null}`: {
-			`line 1: id: "1" is not a text; put it in quotes`, `line 1: kind: "port" is not known here; write one of port_in, port_out`,
-			`line 1: numbers[1]: "(202) 555-0100" is a national number, and its country is not known`, `line 1: numbers[2]: is no number in quotes`,
-			`line 1: numbers[3]: "+12025550105 - +12025550102" is backwards`, `line 1: revision: wants a bare value`,
-			`line 2: loa.signed: "yesterday" is no instant`, `line 2: foc.due: clocks in America/Chicago skip`, `line 2: live: has no value`,
+			`line 1: id: "1" is not a string; put it in quotes`, `line 1: kind: "port" is not a valid value; use one of: port_in, port_out`,
+			`line 1: numbers[1]: "(202) 555-0100" is a national number, and its country is not known`, `line 1: numbers[2]: expected a phone number in quotes`,
+			`line 1: numbers[3]: the range "+12025550105 - +12025550102" is reversed`, `line 1: revision: expected a number or a boolean`,
+			`line 2: loa.signed: "yesterday" is not a valid timestamp`, `line 2: foc.due: clocks in America/Chicago skip`, `line 2: live: no value`,
 		},
-		`{"id":"o","id":"o"}`:                         {"id: given twice, first on line 1"},
+		`{"id":"o","id":"o"}`:                         {"id: duplicate key, first set on line 1"},
 		`{"porting_state":"flying"}`:                  {`porting_state: "flying": porting_state "flying" is not one of`},
-		`{"numbers":["+12025550100","+12025550100"]}`: {"numbers[1]: +12025550100 is given twice"},
+		`{"numbers":["+12025550100","+12025550100"]}`: {"numbers[1]: +12025550100 is listed twice"},
 		strings.Repeat(`[`, 40):                       {"too deep"},
 	} {
 		_, err := DecodeOrder([]byte(text), time.LoadLocation)
@@ -117,52 +117,52 @@ func TestBounds(t *testing.T) {
 	long := strings.Repeat("x", maxText+1)
 	for want, spoil := range map[string]func(*Order, *Plan){
 		"numbers: 100001 numbers": func(o *Order, p *Plan) { o.Numbers = span(12020000000, MaxNumbers+1) },
-		"numbers: is empty":       func(o *Order, p *Plan) { o.Numbers = nil },
-		"numbers[1]: +12025550100 does not come after +12025550101": func(o *Order, p *Plan) { o.Numbers = Numbers{12025550101, 12025550100} },
-		"numbers[0]: 7 is no E.164 number":                          func(o *Order, p *Plan) { o.Numbers = Numbers{7} },
-		"numbers: 6 numbers of 6 do not belong":                     func(o *Order, p *Plan) { o.Numbers = span(18005550100, 6) },
-		"note: has 1001 bytes":                                      func(o *Order, p *Plan) { o.Note = long },
-		"id: has 65 letters":                                        func(o *Order, p *Plan) { o.ID = ID(long[:65]) },
-		`losing_provider: "a\ab" has a character`:                   func(o *Order, p *Plan) { o.LosingProvider = "a\ab" },
-		`losing_provider: "#N/A" is an error of a spreadsheet`:      func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
-		"gaining_provider: is the losing provider too":              func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
-		"number_type: is missing":                                   func(o *Order, p *Plan) { o.NumberType = 0 },
-		"new_billing_number: nothing stays behind":                  func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
-		"new_billing_number: +12025550101 leaves with this order":   func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
-		"checklist.e911: \"perhaps\" is not known":                  func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
-		"foc.until: is not after due":                               func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
-		"exceptions[1].kind: given twice": func(o *Order, p *Plan) {
+		"numbers: empty":          func(o *Order, p *Plan) { o.Numbers = nil },
+		"numbers[1]: +12025550100 is out of order after +12025550101":    func(o *Order, p *Plan) { o.Numbers = Numbers{12025550101, 12025550100} },
+		"numbers[0]: 7 is not an E.164 number":                           func(o *Order, p *Plan) { o.Numbers = Numbers{7} },
+		"numbers: 6 of the 6 numbers do not match":                       func(o *Order, p *Plan) { o.Numbers = span(18005550100, 6) },
+		"note: 1001 bytes exceed":                                        func(o *Order, p *Plan) { o.Note = long },
+		"id: 65 characters exceed":                                       func(o *Order, p *Plan) { o.ID = ID(long[:65]) },
+		`losing_provider: "a\ab" contains an unprintable character`:      func(o *Order, p *Plan) { o.LosingProvider = "a\ab" },
+		`losing_provider: "#N/A" is an error of a spreadsheet`:           func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
+		"gaining_provider: north is also the losing provider":            func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
+		"number_type: missing":                                           func(o *Order, p *Plan) { o.NumberType = 0 },
+		"new_billing_number: a full port leaves no numbers behind":       func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
+		"new_billing_number: +12025550101 is being ported by this order": func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
+		"checklist.e911: \"perhaps\" is not known":                       func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
+		"foc.until: must be later than the FOC time":                     func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
+		"exceptions[1].kind: duplicate": func(o *Order, p *Plan) {
 			e := Exception{Kind: JeopardyOf, Reason: "x"}
 			o.Exceptions = []Exception{e, e}
 		},
-		"porting_state: nothing is armed": func(o *Order, p *Plan) { o.PortingState = routing.Armed },
-		"porting_state: jeopardy suspends a flip": func(o *Order, p *Plan) {
+		"porting_state: no cutover is armed": func(o *Order, p *Plan) { o.PortingState = routing.Armed },
+		"porting_state: cannot be jeopardy while a cutover is armed": func(o *Order, p *Plan) {
 			o.PortingState, o.Live = routing.Jeopardy, &Live{Cutover: "c", Purpose: Arrive, Phase: Armed, Revision: "r"}
 		},
-		"live.before: is no cutover that has flipped": func(o *Order, p *Plan) {
+		"live.before: must be a cutover that has flipped": func(o *Order, p *Plan) {
 			o.Live = &Live{Cutover: "c", Purpose: Arrive, Phase: Flipped, Revision: "r", Before: &Live{}}
 		},
-		`id: "telnyx:77" has ":", and the fleet arms no cutover`: func(o *Order, p *Plan) { p.ID = "telnyx:77" },
-		`id: "o 7" has " "`:                         func(o *Order, p *Plan) { p.ID = "o 7" },
-		"window_close: ":                            func(o *Order, p *Plan) { p.WindowClose = p.WindowOpen },
-		"window_close: the window is open for 339h": func(o *Order, p *Plan) { p.WindowClose.UTC = p.WindowOpen.UTC.Add(339 * time.Hour) },
-		"at: is missing":                            func(o *Order, p *Plan) { p.At = Wall{} },
-		"at: 2026":                                  func(o *Order, p *Plan) { p.At.UTC = p.WindowClose.UTC.Add(1) },
-		"on_close: means nothing":                   func(o *Order, p *Plan) { p.OnClose = FlipOnClose },
-		"evidence: is not asked":                    func(o *Order, p *Plan) { p.Evidence = &Rules{} },
-		"evidence: is missing":                      func(o *Order, p *Plan) { p.Mode = OnEvidence },
-		"evidence: names no rule":                   func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence = &Rules{Need: NeedAny} },
-		"evidence.lrns: is missing":                 func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.LRNs = nil },
-		"evidence.native_ingress: proves nothing":   func(o *Order, p *Plan) { *p = evidencePlan(); p.Purpose = Return },
-		"evidence.native_ingress.originators: 0":    func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.NativeIngress = &Threshold{0, 1, Span(1e9)} },
+		`id: "telnyx:77" contains ":", which is not allowed`: func(o *Order, p *Plan) { p.ID = "telnyx:77" },
+		`id: "o 7" contains " "`:                             func(o *Order, p *Plan) { p.ID = "o 7" },
+		"window_close: ":                                     func(o *Order, p *Plan) { p.WindowClose = p.WindowOpen },
+		"window_close: the window is 339h":                   func(o *Order, p *Plan) { p.WindowClose.UTC = p.WindowOpen.UTC.Add(339 * time.Hour) },
+		"at: missing":                                        func(o *Order, p *Plan) { p.At = Wall{} },
+		"at: 2026":                                           func(o *Order, p *Plan) { p.At.UTC = p.WindowClose.UTC.Add(1) },
+		"on_close: not allowed":                              func(o *Order, p *Plan) { p.OnClose = FlipOnClose },
+		"evidence: not allowed":                              func(o *Order, p *Plan) { p.Evidence = &Rules{} },
+		"evidence: missing":                                  func(o *Order, p *Plan) { p.Mode = OnEvidence },
+		"evidence: no signals are listed":                    func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence = &Rules{Need: NeedAny} },
+		"evidence.lrns: missing":                             func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.LRNs = nil },
+		"evidence.native_ingress: cannot prove a snapback":   func(o *Order, p *Plan) { *p = evidencePlan(); p.Purpose = Return },
+		"evidence.native_ingress.originators: 0":             func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.NativeIngress = &Threshold{0, 1, Span(1e9)} },
 		"evidence.native_ingress.within: 48h0m0s": func(o *Order, p *Plan) {
 			*p = evidencePlan()
 			p.Evidence.NativeIngress = &Threshold{1, 1, Span(48e9 * 3600)}
 		},
-		"rollback.within: -1s":                              func(o *Order, p *Plan) { p.Rollback.Within = Span(-1e9) },
-		"acknowledged[0].warning: edge_missing is an error": func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"edge_missing", "a", "b"}} },
-		"acknowledged[0].warning: \"x\" is no finding":      func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"x", "a", "b"}} },
-		"acknowledged[0].because: is missing":               func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"no_replica", "a", ""}} },
+		"rollback.within: -1s":                                 func(o *Order, p *Plan) { p.Rollback.Within = Span(-1e9) },
+		"acknowledged[0].warning: edge_missing is an error":    func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"edge_missing", "a", "b"}} },
+		"acknowledged[0].warning: \"x\" is not a lint finding": func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"x", "a", "b"}} },
+		"acknowledged[0].because: missing":                     func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"no_replica", "a", ""}} },
 	} {
 		o, p := goodOrder(), goodPlan()
 		if o.Check() != nil || p.Check() != nil {
@@ -277,11 +277,11 @@ func BenchmarkDecode100000(b *testing.B) {
 // Letters are no place: taken for one, EST in July is an hour late.
 func TestAbbreviationsAreNoZones(t *testing.T) {
 	for text, want := range map[string]string{
-		"2027-07-01T10:00 EST": `"EST" is no time zone: clocks change in summer, and the letters do not say of which place they are; write America/New_York (2027-07-01T14:00:00Z) or Etc/GMT+5 (2027-07-01T15:00:00Z)`,
-		"2027-07-01T10:00 MST": "write America/Denver (2027-07-01T16:00:00Z) or Etc/GMT+7 (2027-07-01T17:00:00Z)",
-		"2027-01-07T10:00 est": "write America/New_York (2027-01-07T15:00:00Z) or Etc/GMT+5 (2027-01-07T15:00:00Z)",
-		"2027-07-01T10:00 CT":  "write America/Chicago (2027-07-01T15:00:00Z)",
-		"2027-07-01T10:00 GMT": "write Europe/London (2027-07-01T09:00:00Z) or UTC (2027-07-01T10:00:00Z)",
+		"2027-07-01T10:00 EST": `"EST" is an ambiguous time zone abbreviation; use America/New_York (2027-07-01T14:00:00Z) or Etc/GMT+5 (2027-07-01T15:00:00Z)`,
+		"2027-07-01T10:00 MST": "use America/Denver (2027-07-01T16:00:00Z) or Etc/GMT+7 (2027-07-01T17:00:00Z)",
+		"2027-01-07T10:00 est": "use America/New_York (2027-01-07T15:00:00Z) or Etc/GMT+5 (2027-01-07T15:00:00Z)",
+		"2027-07-01T10:00 CT":  "use America/Chicago (2027-07-01T15:00:00Z)",
+		"2027-07-01T10:00 GMT": "use Europe/London (2027-07-01T09:00:00Z) or UTC (2027-07-01T10:00:00Z)",
 	} {
 		w, err := ParseWall(text)
 		if err != nil {
@@ -344,11 +344,11 @@ func TestNumbersOfAnOrderAsPeopleWriteThem(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		`order: { id: o, numbers: [ 1.20256E+10 ], ` + rest:                                                   "its last digits are lost; format the column as text",
-		`order: { id: o, numbers: [ "+12022000000 - +12022099999", "+12025550110", "+12025550111" ], ` + rest: `order.numbers[1]: is one of more than 100000 numbers; make several orders`,
-		`order: { id: o, billing_number: "+12025550110-12", numbers: [ 1 ], ` + rest:                          `order.billing_number: "+12025550110-12" is a range, not one number`,
-		`order: { id: o, numbers: [ (202) 555-0110 ], ` + rest:                                                `write "+12025550100", or country: US at the top of the file`,
-		"country: Texas\norder: { id: o, numbers: [ 1 ], " + rest:                                             `line 1: country: "Texas" is no country; write its two letters: US, DE`,
+		`order: { id: o, numbers: [ 1.20256E+10 ], ` + rest:                                                   "its last digits are lost; format the spreadsheet column as text",
+		`order: { id: o, numbers: [ "+12022000000 - +12022099999", "+12025550110", "+12025550111" ], ` + rest: `order.numbers[1]: exceeds the limit of 100000 numbers per order; split them into several orders`,
+		`order: { id: o, billing_number: "+12025550110-12", numbers: [ 1 ], ` + rest:                          `order.billing_number: "+12025550110-12" is a range; use a single number`,
+		`order: { id: o, numbers: [ (202) 555-0110 ], ` + rest:                                                `use the form "+12025550100", or add country: US at the top of the file`,
+		"country: Texas\norder: { id: o, numbers: [ 1 ], " + rest:                                             `line 1: country: "Texas" is not a country code; use a two-letter code such as US or DE`,
 	} {
 		if _, err := ParseFile([]byte(text), nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\n%v\nwant %s", text, err, want)
@@ -374,11 +374,11 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 		"46449.5":                       "write 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
 		"Thu, 14 Mar 2027 10:00 UTC":    `"Thu, 14 Mar 2027 10:00" is a Sunday`,
 		"2027-03-14 10:00":              "has no time zone",
-		"3/14/2027":                     "is no time of day on a date",
-		"3/14/2027 13:00 PM UTC":        "is no time of day on a date",
-		"2/30/2027 10:00 UTC":           "is no time of day on a date",
-		"March 14 10:00 UTC":            "is no time of day on a date",
-		"2027-03-14 10 America/Chicago": "is no time of day on a date",
+		"3/14/2027":                     "is not a valid date and time",
+		"3/14/2027 13:00 PM UTC":        "is not a valid date and time",
+		"2/30/2027 10:00 UTC":           "is not a valid date and time",
+		"March 14 10:00 UTC":            "is not a valid date and time",
+		"2027-03-14 10 America/Chicago": "is not a valid date and time",
 	} {
 		if at, err := ParseInstant(text, time.LoadLocation); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, %v\nwant %s", text, at, err, want)

@@ -56,14 +56,14 @@ func spoken(text string) (digits time.Time, offset string, err error) {
 	case len(all) > 1:
 		return digits, "", severalReadings(text, all)
 	case !begins(all[0].Weekday(), weekday):
-		return digits, "", &WallError{Problem: quote(text) + " is a " + all[0].Weekday().String(), Remedy: "correct the date, or the day of the week"}
+		return digits, "", &WallError{Problem: quote(text) + " is a " + all[0].Weekday().String(), Remedy: "correct the date or the day of the week"}
 	}
 	return all[0], offsetOf(m[5]), nil
 }
 
 func noTime(text string) *WallError {
-	return &WallError{Problem: quote(text) + " is no time of day on a date",
-		Remedy: "write 2026-03-03T10:00 or 2026-03-03T10:00:00, and the zone behind it: America/Chicago"}
+	return &WallError{Problem: quote(text) + " is not a valid date and time",
+		Remedy: "use a date, time and time zone, such as 2026-03-03T10:00 America/Chicago"}
 }
 
 func severalReadings(text string, all []time.Time) *WallError {
@@ -71,7 +71,7 @@ func severalReadings(text string, all []time.Time) *WallError {
 	for i, t := range all {
 		words[i] = t.Format(wallForm)
 	}
-	return &WallError{Problem: quote(text) + " has several readings", Remedy: "write " + strings.Join(words, " or ")}
+	return &WallError{Problem: quote(text) + " is ambiguous", Remedy: "use " + strings.Join(words, " or ")}
 }
 
 // offsetOf spells Z, +0000 and -05 as +00:00 and -05:00.

@@ -50,7 +50,7 @@ func (d *decoder) value(n *node, path string, v reflect.Value) {
 		d.lines[path] = n.line
 	}
 	if n.kind == nullNode {
-		d.fail(n, path, "has no value", "give one or remove the key")
+		d.fail(n, path, "no value", "set a value or remove the key")
 		return
 	}
 	switch p := v.Addr().Interface().(type) {
@@ -100,9 +100,9 @@ func (d *decoder) value(n *node, path string, v reflect.Value) {
 func (d *decoder) text(n *node, path string) bool {
 	switch {
 	case n.kind == listNode || n.kind == mapNode:
-		d.fail(n, path, "wants one value, got "+n.kind.String(), "write a single value")
+		d.fail(n, path, "expected a single value, got "+n.kind.String(), "use a single value")
 	case d.strict && n.kind != textNode:
-		d.fail(n, path, quote(n.text)+" is not a text", "put it in quotes")
+		d.fail(n, path, quote(n.text)+" is not a string", "put it in quotes")
 	default:
 		return true
 	}
@@ -119,7 +119,7 @@ func (d *decoder) plain(n *node, path string, v reflect.Value) {
 		case worded:
 			v.SetString(routing.WordOf(n.text))
 			if !known(w, v.String()) {
-				d.fail(n, path, quote(n.text)+" is not known here", oneOf(w))
+				d.fail(n, path, quote(n.text)+" is not a valid value", oneOf(w))
 			}
 		case routing.ProviderID, routing.CustomerID:
 			if name, err := routing.ParseName(n.text); err == nil {
@@ -129,26 +129,26 @@ func (d *decoder) plain(n *node, path string, v reflect.Value) {
 		return
 	}
 	if n.kind != scalarNode {
-		d.fail(n, path, "wants a bare value, got "+n.kind.String(), "write it without quotes")
+		d.fail(n, path, "expected a number or a boolean, got "+n.kind.String(), "use a single value without quotes")
 		return
 	}
 	switch v.Kind() {
 	case reflect.Bool:
 		text := strings.ToLower(n.text) // YAML has True and TRUE too
 		if text != "true" && text != "false" {
-			d.fail(n, path, quote(n.text)+" is neither true nor false", "write true or false")
+			d.fail(n, path, quote(n.text)+" is not a boolean", "use true or false")
 		}
 		v.SetBool(text == "true")
 	case reflect.Int:
 		i, err := strconv.ParseInt(n.text, 10, 32)
 		if err != nil {
-			d.fail(n, path, quote(n.text)+" is not a whole number", "write digits only")
+			d.fail(n, path, quote(n.text)+" is not an integer", "use digits only")
 		}
 		v.SetInt(i)
 	case reflect.Uint64:
 		i, err := strconv.ParseUint(n.text, 10, 63)
 		if err != nil {
-			d.fail(n, path, quote(n.text)+" is not a count", "write digits only")
+			d.fail(n, path, quote(n.text)+" is not a non-negative integer", "use digits only")
 		}
 		v.SetUint(i)
 	default:
@@ -171,7 +171,7 @@ func (d *decoder) instant(n *node, path string, into *time.Time) {
 		}
 	}
 	if err != nil || t.Year() < 2000 || t.Year() > 9000 {
-		d.fail(n, path, quote(n.text)+" is no instant", "write 2026-03-03T16:00:00Z, with an offset or Z")
+		d.fail(n, path, quote(n.text)+" is not a valid timestamp", "use RFC 3339, such as 2026-03-03T16:00:00Z")
 		return
 	}
 	*into = t.UTC()
@@ -192,7 +192,7 @@ func (d *decoder) wall(n *node, path string, into *Wall) {
 
 func (d *decoder) list(n *node, path string, v reflect.Value) {
 	if n.kind != listNode {
-		d.fail(n, path, "wants a list, got "+n.kind.String(), "write [ ... ]")
+		d.fail(n, path, "expected a list, got "+n.kind.String(), "use [ ... ]")
 		return
 	}
 	v.Set(reflect.MakeSlice(v.Type(), len(n.items), len(n.items)))
@@ -207,7 +207,7 @@ func (d *decoder) number(n *node, path string) routing.PublicNumber {
 	case err != nil:
 		d.fail(n, path, quote(n.text)+" is "+problemOf(err), remedyOf(err))
 	case span.First != span.Last:
-		d.fail(n, path, quote(n.text)+" is a range, not one number", `write "+12025550100"`)
+		d.fail(n, path, quote(n.text)+" is a range", `use a single number, such as "+12025550100"`)
 	}
 	return span.First
 }
@@ -216,7 +216,7 @@ func (d *decoder) number(n *node, path string) routing.PublicNumber {
 // given twice is a typing mistake until its author says otherwise.
 func (d *decoder) numbers(n *node, path string) Numbers {
 	if n.kind != listNode {
-		d.fail(n, path, "wants a list of numbers, got "+n.kind.String(), `write [ "+12025550100", ... ]`)
+		d.fail(n, path, "expected a list of numbers, got "+n.kind.String(), `use the form [ "+12025550100", ... ]`)
 		return nil
 	}
 	type item struct {
@@ -227,16 +227,16 @@ func (d *decoder) numbers(n *node, path string) Numbers {
 	for i := range n.items {
 		c, at := &n.items[i], func() string { return path + "[" + strconv.Itoa(i) + "]" }
 		if c.kind != textNode && (d.strict || c.kind != scalarNode) {
-			d.fail(c, at(), "is no number in quotes", `write "+12025550100"`)
+			d.fail(c, at(), "expected a phone number in quotes", `use the form "+12025550100"`)
 			continue
 		}
 		span, err := d.plan.ReadText(c.text)
 		switch {
 		case err == nil && len(all)+int(span.Last-span.First) >= MaxNumbers:
-			d.fail(c, at(), fmt.Sprintf("is one of more than %d numbers", MaxNumbers), "make several orders")
+			d.fail(c, at(), fmt.Sprintf("exceeds the limit of %d numbers per order", MaxNumbers), "split them into several orders")
 			return nil
 		case errors.Is(err, e164.ErrRange):
-			d.fail(c, at(), fmt.Sprintf("%s is backwards, or makes more than %d numbers", quote(c.text), MaxNumbers), "write the lower number first, or make several orders")
+			d.fail(c, at(), fmt.Sprintf("the range %s is reversed or has more than %d numbers", quote(c.text), MaxNumbers), "put the lower number first, or split the range into several orders")
 		case err != nil:
 			d.fail(c, at(), quote(c.text)+" is "+problemOf(err), remedyOf(err))
 		default:
@@ -258,7 +258,7 @@ func (d *decoder) numbers(n *node, path string) Numbers {
 	for i, x := range all {
 		if i > 0 && x.number == all[i-1].number {
 			c := &n.items[x.at]
-			d.fail(c, fmt.Sprintf("%s[%d]", path, x.at), x.number.String()+" is given twice", "keep it once; was another number meant?")
+			d.fail(c, fmt.Sprintf("%s[%d]", path, x.at), x.number.String()+" is listed twice", "remove the duplicate, or check for a typo")
 			continue
 		}
 		list = append(list, x.number)
@@ -271,22 +271,22 @@ func problemOf(err error) string {
 	if errors.Is(err, e164.ErrRounded) || errors.Is(err, e164.ErrWhichCountry) || errors.Is(err, e164.ErrEmergency) {
 		return err.Error()
 	}
-	return "no number and no range"
+	return "not a phone number or range"
 }
 
 func remedyOf(err error) string {
 	switch {
 	case errors.Is(err, e164.ErrRounded):
-		return "format the column as text in the spreadsheet, and copy it again"
+		return "format the spreadsheet column as text and copy it again"
 	case errors.Is(err, e164.ErrWhichCountry):
-		return `write "+12025550100", or country: US at the top of the file`
+		return `use the form "+12025550100", or add country: US at the top of the file`
 	}
-	return `write "+12025550100", or "+12025550100 - +12025550199"`
+	return `use the form "+12025550100" or "+12025550100 - +12025550199"`
 }
 
 func (d *decoder) fields(n *node, path string, v reflect.Value) {
 	if n.kind != mapNode {
-		d.fail(n, path, "wants keys below it, got "+n.kind.String(), "known here: "+strings.Join(keysOf(v.Type()), ", "))
+		d.fail(n, path, "expected a mapping, got "+n.kind.String(), "valid keys: "+strings.Join(keysOf(v.Type()), ", "))
 		return
 	}
 	given := map[string]int{}
@@ -294,13 +294,13 @@ func (d *decoder) fields(n *node, path string, v reflect.Value) {
 		f := &n.fields[i]
 		at := join(path, f.key)
 		if first, twice := given[f.key]; twice {
-			d.report.at(f.line, at, "given twice, first on line "+strconv.Itoa(first), "keep one of them")
+			d.report.at(f.line, at, "duplicate key, first set on line "+strconv.Itoa(first), "remove one of them")
 			continue
 		}
 		given[f.key] = f.line
 		into, ok := fieldOf(v, f.key)
 		if !ok {
-			d.report.at(f.line, bounded(at), "unknown key", "known here: "+strings.Join(keysOf(v.Type()), ", "))
+			d.report.at(f.line, bounded(at), "unknown key", "valid keys: "+strings.Join(keysOf(v.Type()), ", "))
 			continue
 		}
 		d.lines[at] = f.line

@@ -32,7 +32,7 @@ func TestDefaults(t *testing.T) {
 		`order: { numbers: [ 202-555-0100, 202-555-0110 ] }`:                               "customer_assignment: is missing",
 		`order: { numbers: [ 202-555-0198, 202-555-0199 ] }`:                               "+12025550199 is already in order o/1",
 		`cutover: { order: o/1, purpose: snapback }`:                                       "at: is missing",
-		"cutover: { order: o/1 }\nrecords: { destinations: [ { number: 202-555-0100 } ] }": "is not in the order of this file",
+		"cutover: { order: o/1 }\nrecords: { destinations: [ { number: 202-555-0100 } ] }": "not in this file's order",
 	} {
 		f, err := d.ParseFile([]byte("zone: America/Chicago\n"+text), time.LoadLocation)
 		var got string

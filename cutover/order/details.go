@@ -21,26 +21,26 @@ const (
 // Details are what people and carriers keep beside an order. They change nothing about its
 // calls. What is to be added has the same form.
 type Details struct {
-	Contact   *Contact     `json:"contact,omitempty" doc:"Whom messages about the order go to; one without an address gets none."`
-	AtCarrier *CarrierLink `json:"at_carrier,omitempty" doc:"The order at the carrier."`
+	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Without an address, no messages are sent."`
+	AtCarrier *CarrierLink `json:"at_carrier,omitempty" doc:"The corresponding order at the carrier."`
 	PartOf    ID           `json:"part_of,omitempty" doc:"The order that this one was split from." example:"o-1007"`
 	Comments  []Comment    `json:"comments,omitempty"`
-	Documents []Link       `json:"documents,omitempty" doc:"Links to papers; one of the same name takes the place of the old one."`
-	Services  []Service    `json:"services,omitempty" doc:"What moves beside the calls; each has its last state."`
+	Documents []Link       `json:"documents,omitempty" doc:"Links to documents. A new link replaces one with the same name."`
+	Services  []Service    `json:"services,omitempty" doc:"The latest state of each related service, such as E911 and CNAM."`
 }
 
 // Contact is a customer's address for messages.
 type Contact struct {
-	Address string `json:"address,omitempty" doc:"As the receiver of the messages wants it: an e-mail address, a telephone number." example:"ann@example.com"`
+	Address string `json:"address,omitempty" doc:"Where to send messages, such as an email address or phone number." example:"ann@example.com"`
 	Name    string `json:"name,omitempty" example:"Ann Lee"`
 }
 
 // CarrierLink is how an order is found at its carrier.
 type CarrierLink struct {
 	Carrier    string `json:"carrier,omitempty" example:"bandwidth"`
-	ID         string `json:"id,omitempty" doc:"The carrier's number of the order."`
-	SupportKey string `json:"support_key,omitempty" doc:"What its port desk asks for."`
-	URL        string `json:"url,omitempty" doc:"Its page in the carrier's portal."`
+	ID         string `json:"id,omitempty" doc:"The carrier's order ID."`
+	SupportKey string `json:"support_key,omitempty" doc:"The reference to quote to the carrier's porting team."`
+	URL        string `json:"url,omitempty" doc:"The order's page in the carrier's portal."`
 }
 
 // Comment is what somebody said of an order.
@@ -48,14 +48,14 @@ type Comment struct {
 	At   time.Time `json:"at,omitzero"`
 	By   string    `json:"by,omitempty"`
 	Text string    `json:"text"`
-	ID   string    `json:"id,omitempty" doc:"The carrier's, where it comes from there."`
+	ID   string    `json:"id,omitempty" doc:"The carrier's comment ID, for a comment imported from the carrier."`
 }
 
 // Link is a paper that lies elsewhere.
 type Link struct {
-	Name   string    `json:"name" doc:"loa is the letter of authorisation, which the customer is asked to sign there." example:"loa"`
+	Name   string    `json:"name" doc:"The document's name. The link named loa is sent to the customer to sign the LOA." example:"loa"`
 	URL    string    `json:"url"`
-	SHA256 string    `json:"sha256,omitempty" doc:"Of its content, in hexadecimal digits."`
+	SHA256 string    `json:"sha256,omitempty" doc:"The SHA-256 hash of the document, in hex."`
 	At     time.Time `json:"at,omitzero"`
 	By     string    `json:"by,omitempty"`
 }
@@ -63,7 +63,7 @@ type Link struct {
 // Service is how far a thing beside the calls has come.
 type Service struct {
 	Service ServiceName  `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
-	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"waived: somebody answers for it with their name."`
+	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"The state of the service. With waived, the operator accepts responsibility and gives a reason in detail."`
 	Detail  string       `json:"detail,omitempty"`
 	At      time.Time    `json:"at,omitzero"`
 	By      string       `json:"by,omitempty"`
@@ -174,7 +174,7 @@ func (d Details) Add(more Details, by string, now time.Time) (Details, error) {
 		d.Documents = put(d.Documents, l, func(have Link) bool { return have.Name == l.Name })
 	}
 	if len(d.Documents) > maxDocuments {
-		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("would be more than %d", maxDocuments), Remedy: "give the new one the name of one that is not needed any more"}}
+		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("an order can have at most %d documents", maxDocuments), Remedy: "reuse the name of a document that is no longer needed"}}
 	}
 	for _, s := range more.Services {
 		s.At, s.By = now.UTC(), by
@@ -219,7 +219,7 @@ func (d *Details) Check() error {
 		name(at, "name", l.Name)
 		link(at, "url", l.URL)
 		if sum, err := hex.DecodeString(l.SHA256); l.SHA256 != "" && (err != nil || len(sum) != 32) {
-			at.add("sha256", quote(l.SHA256)+" is no SHA-256", "write its 64 hexadecimal digits, as sha256sum does")
+			at.add("sha256", quote(l.SHA256)+" is not a SHA-256 hash", "use the 64 hex digits that sha256sum prints")
 		}
 	}
 	for i, s := range d.Services {
@@ -227,7 +227,7 @@ func (d *Details) Check() error {
 		word(at, "service", s.Service)
 		word(at, "state", s.State)
 		if texts(at, "detail", s.Detail); s.State == "waived" && strings.TrimSpace(s.Detail) == "" {
-			at.add("detail", "is missing", "say why it is not confirmed, and who knows")
+			at.add("detail", "missing", "explain why the service is waived, and who agreed to it")
 		}
 	}
 	return r.err()
@@ -237,9 +237,9 @@ func (d *Details) Check() error {
 func line(r report, key, s string, most int) {
 	switch {
 	case len(s) > most:
-		r.addf(key, "shorten it", "has %d bytes; at most %d fit", len(s), most)
+		r.addf(key, "shorten it", "%d bytes exceed the limit of %d", len(s), most)
 	case strings.ContainsFunc(s, func(c rune) bool { return !unicode.IsPrint(c) }), s != strings.TrimSpace(s):
-		r.add(key, quote(s)+" has a character that cannot stand there", "write it anew")
+		r.add(key, quote(s)+" contains an unprintable character, or a leading or trailing space", "retype it")
 	}
 }
 
@@ -247,8 +247,8 @@ func link(r report, key, s string) {
 	u, err := url.Parse(s)
 	switch {
 	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || len(s) > maxLink:
-		r.add(key, quote(s)+" is no web address", "write https://host/path")
+		r.add(key, quote(s)+" is not a valid URL", "use the form https://host/path")
 	case u.User != nil:
-		r.add(key, "has a password in it", "remove it: everybody who may look at the order sees this link")
+		r.add(key, "the URL contains credentials", "remove them, because anyone who can view the order can see this link")
 	}
 }

@@ -1,6 +1,7 @@
 package order
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
@@ -180,5 +181,5 @@ type Refused struct {
 }
 
 func (e *Refused) Error() string {
-	return "order " + string(e.Order) + ": " + e.Event + ": " + e.Reason
+	return "cannot " + cmp.Or(actions[e.Event], "apply "+e.Event+" to") + " order " + string(e.Order) + ": " + e.Reason
 }

@@ -123,10 +123,10 @@ func (t Tally) add(p *Plan, numbers Numbers, s Signal) (Tally, Verdict) {
 			if !known && len(t.Early) < maxEarly {
 				t.Early = append(slices.Clone(t.Early), s.Originator)
 			}
-			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "it came natively before the window opened"}
+			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "the call arrived natively before the window opened"}
 		case known || len(t.Early) == maxEarly:
 			t.Ignored++
-			return t, Verdict{Why: s.Originator + " brought such calls before the window opened: they prove no port"}
+			return t, Verdict{Why: s.Originator + " sent native calls before the window opened, so its calls do not prove the port"}
 		}
 	}
 	if why := refusal(p, numbers, &s); why != "" {
@@ -152,7 +152,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	r := p.Evidence
 	switch {
 	case p.Mode != OnEvidence || r == nil:
-		return "this cutover does not go by evidence"
+		return "this cutover does not flip on evidence"
 	case s.At.Before(p.WindowOpen.UTC):
 		return "seen before the window opened"
 	case s.At.After(p.WindowClose.UTC):
@@ -167,11 +167,11 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	}
 	switch {
 	case s.Originator == "":
-		return "nobody knows where it came from"
+		return "the originating network is unknown"
 	case s.Kind == NativeIngress && s.Forwarded:
-		return "it was forwarded: the old side still answers for the number"
+		return "the call was forwarded, so the old side still serves the number"
 	case s.Kind == NativeIngress && s.OnNet:
-		return "it never left the gaining provider, where a number rings before it is ported"
+		return "the call stayed on the gaining provider's network, where a number can ring before it is ported"
 	}
 	return ""
 }
@@ -215,7 +215,7 @@ func (t *Tally) met(r *Rules, at time.Time) (bool, string) {
 		if why != "" {
 			why += ", "
 		}
-		why += fmt.Sprintf("%s: %d of %d numbers by %d of %d originators", kind, numbers, need.Numbers, originators, need.Originators)
+		why += fmt.Sprintf("%s: %d of %d numbers from %d of %d originators", kind, numbers, need.Numbers, originators, need.Originators)
 	}
 	if r.Webhook {
 		try(ProviderWebhook, Threshold{Originators: 1, Numbers: 1, Within: Span(1 << 62)})

@@ -48,7 +48,7 @@ func (defaults *Defaults) ParseFile(data []byte, zones Zones) (File, error) {
 		return f, d.report.err()
 	}
 	if f.Order == nil && f.Cutover == nil {
-		d.report.add("", "holds neither an order nor a cutover", "write order: or cutover: and what belongs to it")
+		d.report.add("", "the file contains no order and no cutover", "add an order: or cutover: section")
 	}
 	if o := f.Order; o != nil {
 		d.orderWalls(o, d.report.under("order"), zones, f.Zone)
@@ -79,12 +79,12 @@ func (rs *Records) check(r report, o *Order) {
 	for i := range rs.Destinations {
 		d, at := &rs.Destinations[i], r.under(fmt.Sprintf("destinations[%d]", i))
 		if o == nil || !o.Numbers.Has(d.Number) {
-			at.add("number", "is not in the order of this file", "use one of its numbers")
+			at.add("number", "not in this file's order", "use one of the order's numbers")
 		}
 		for j, value := range []*routing.Destination{&d.Legacy, &d.SpeakOps} {
 			var err error
 			if *value, err = routing.ParseDestination(string(*value)); err != nil {
-				at.add([]string{"legacy_destination", "speakops_destination"}[j], err.Error(), "write an E.164 number or a SIP URI")
+				at.add([]string{"legacy_destination", "speakops_destination"}[j], err.Error(), "use an E.164 number or a SIP URI")
 			}
 		}
 	}
@@ -94,14 +94,14 @@ func (rs *Records) check(r report, o *Order) {
 func (d *decoder) untold(o *Order) {
 	r := d.report.under("order")
 	if o.Kind == Switch {
-		r.add("kind", "a switch has no order file", "use the switch command")
+		r.add("kind", "a switch cannot be planned from a file", "use cutoverctl switch")
 	}
 	for key, given := range map[string]bool{
 		"porting_state": o.PortingState != 0, "previous": o.Previous != 0, "live": o.Live != nil, "cancel": o.Cancel != nil,
 		"activated": !o.Activated.IsZero(), "waiting": o.Waiting != nil, "revision": o.Revision != 0, "exceptions": o.Exceptions != nil,
 	} {
 		if given {
-			r.add(key, "is not written, it happens", "remove it, and send the event that brings it about")
+			r.at(d.line(join(r.path, key)), r.path, key+" is read-only", "remove it, and record changes with cutoverctl orders")
 		}
 	}
 }

@@ -26,9 +26,9 @@ func (f Finding) String() string {
 	var s strings.Builder
 	fmt.Fprintf(&s, "%s %s", f.Severity, f.Name)
 	if f.Where != "" {
-		fmt.Fprintf(&s, " at %s", f.Where)
+		fmt.Fprintf(&s, " (%s)", f.Where)
 	}
-	s.WriteString(": " + f.Text)
+	s.WriteString(": " + capitalize(f.Text))
 	if f.Count > 0 {
 		fmt.Fprintf(&s, " (%d: ", f.Count)
 		for i, n := range f.Numbers {
@@ -42,7 +42,7 @@ func (f Finding) String() string {
 		}
 		s.WriteString(")")
 	}
-	return s.String() + "; " + f.Do
+	return s.String() + ". " + capitalize(f.Do)
 }
 
 // Report is everything Lint found, errors first, each kind together.
@@ -75,87 +75,87 @@ func Catalogue() []Known { return slices.Clone(catalogue) }
 
 var catalogue = []Known{
 	// Papers.
-	{"document_invalid", Error, "the order or the plan breaks a rule of its own form"},
-	{"state_not_armable", Error, "the order's porting state is not one to arm in"},
-	{"exception_open", Error, "rejected, jeopardy or conflict freezes the order"},
-	{"account_not_validated", Error, "the losing provider has not validated the account"},
-	{"loa_missing", Error, "there is no letter of authorisation"},
-	{"loa_old", Warning, "the letter of authorisation was signed long ago"},
-	{"foc_missing", Error, "there is no version of the firm order commitment"},
-	{"foc_changed", Error, "the plan was made for another version of the commitment"},
-	{"foc_outside_window", Error, "the commitment and the window have no instant in common"},
-	{"foc_partly_outside", Warning, "a part of the commitment's window lies outside the plan's"},
-	{"foc_expired", Error, "the registry has purged, or is about to purge, the pending port"},
-	{"foc_on_weekend", Warning, "the commitment falls on a Saturday or Sunday, when few providers work"},
-	{"flip_before_foc", Warning, "the flip comes before the losing provider lets go"},
-	{"flip_long_after_foc", Warning, "between commitment and flip the losing provider may have let go"},
-	{"flip_before_leaving", Warning, "calls that nobody else can answer yet would be turned away"},
-	{"flip_soon_after_leaving", Warning, "some carriers still bring calls for a number that has left"},
-	{"outside_carrier_hours", Warning, "the gaining carrier activates numbers at other hours"},
-	{"connection_missing", Warning, "the gaining carrier has no SIP connection for the numbers"},
-	{"connection_unexpected", Warning, "the gaining carrier will deliver calls to a SIP connection that is not configured"},
-	{"emergency_open", Warning, "where help is sent is not settled"},
-	{"checklist_open", Warning, "things beside the calls are open"},
+	{"document_invalid", Error, "The order or the plan has a missing or invalid field."},
+	{"state_not_armable", Error, "The order is not in a porting state that allows arming."},
+	{"exception_open", Error, "The order has an open rejection, jeopardy or conflict."},
+	{"account_not_validated", Error, "The losing provider has not validated the account."},
+	{"loa_missing", Error, "The order has no LOA."},
+	{"loa_old", Warning, "The LOA was signed more than 30 days ago."},
+	{"foc_missing", Error, "The order has no FOC date."},
+	{"foc_changed", Error, "The FOC changed after the cutover was planned."},
+	{"foc_outside_window", Error, "The FOC date is outside the cutover window."},
+	{"foc_partly_outside", Warning, "The FOC window extends beyond the cutover window."},
+	{"foc_expired", Error, "The FOC date is more than 30 days old, or will be when the window opens, so the NPAC purges the pending port."},
+	{"foc_on_weekend", Warning, "The FOC date is a Saturday or Sunday, when few porting teams work."},
+	{"flip_before_foc", Warning, "The flip is scheduled before the FOC time."},
+	{"flip_long_after_foc", Warning, "The flip is more than 30 minutes after the FOC, so the losing provider may already have disconnected the numbers."},
+	{"flip_before_leaving", Warning, "A port-out flips before its FOC time, so calls would be rejected while the numbers are still in service."},
+	{"flip_soon_after_leaving", Warning, "A port-out flips less than 10 days after its FOC, while some carriers may still send calls."},
+	{"outside_carrier_hours", Warning, "The flip is outside the hours in which the gaining carrier activates numbers."},
+	{"connection_missing", Warning, "The gaining carrier has no SIP connection for some of the numbers."},
+	{"connection_unexpected", Warning, "The gaining carrier will deliver calls to a SIP connection that is not configured."},
+	{"emergency_open", Warning, "The E911 addresses are not confirmed."},
+	{"checklist_open", Warning, "CNAM, messaging, directory listings or call forwarding are still open."},
 
 	// Times.
-	{"wall_time_wrong", Error, "a wall time is skipped or shown twice by today's rules of its zone"},
-	{"wall_time_moved", Error, "the rules of a zone have changed since a wall time was entered"},
-	{"window_over", Error, "the window is closed, or closes before a revision can take force"},
-	{"flip_too_soon", Error, "the instant is nearer than a revision can be agreed on"},
-	{"window_long", Warning, "the window is open for more than a day"},
+	{"wall_time_wrong", Error, "A local time is invalid in its time zone, such as one that daylight saving time skips or repeats."},
+	{"wall_time_moved", Error, "The time zone's rules changed after a time was entered."},
+	{"window_over", Error, "The cutover window has closed, or closes too soon to arm."},
+	{"flip_too_soon", Error, "The flip time has passed, or is too soon for every edge to acknowledge it."},
+	{"window_long", Warning, "The cutover window is longer than 24 hours."},
 
 	// The list.
-	{"billing_number_in_partial", Error, "the billing number leaves and what stays has none"},
-	{"billing_number_left_behind", Warning, "a full port does not contain the billing number"},
-	{"siblings_left_behind", Error, "a full port leaves numbers of the account behind"},
-	{"siblings_stay", Warning, "a partial port leaves numbers of the account behind"},
-	{"block_with_holes", Warning, "a block of numbers is nearly complete"},
+	{"billing_number_in_partial", Error, "A partial port takes the BTN, and the remaining account has no new BTN."},
+	{"billing_number_left_behind", Warning, "A full port does not include the BTN."},
+	{"siblings_left_behind", Error, "A full port omits other numbers that the customer has with the losing provider."},
+	{"siblings_stay", Warning, "A partial port leaves some of the customer's numbers with the losing provider."},
+	{"block_with_holes", Warning, "The order has at least 90 numbers of a 100-number block, but not all of them."},
 
 	// The records.
-	{"number_unknown", Error, "the store has no record of a number"},
-	{"number_type_differs", Error, "a record's number_type is not the order's"},
-	{"number_in_cutover", Error, "a number is already in another live cutover"},
-	{"number_in_order", Error, "a number is in another order that is not over"},
-	{"authority_contradicts", Error, "a record's routing_authority is not where the first step begins"},
-	{"state_contradicts", Error, "a record's porting_state is not the order's"},
-	{"customer_missing", Error, "a number comes to speakops and belongs to nobody there"},
-	{"customer_differs", Error, "a record belongs to another customer"},
-	{"losing_provider_differs", Warning, "a record names another serving or losing provider"},
-	{"carriers_mixed", Warning, "the numbers lie with several carriers"},
-	{"override_in_window", Warning, "an override rules a number during the window, whatever the timeline says"},
+	{"number_unknown", Error, "A number has no number record."},
+	{"number_type_differs", Error, "A record's number_type differs from the order's."},
+	{"number_in_cutover", Error, "A number is already in another active cutover."},
+	{"number_in_order", Error, "A number is already in another open order."},
+	{"authority_contradicts", Error, "A record's routing_authority is not the side that the cutover starts from."},
+	{"state_contradicts", Error, "A record's porting_state differs from the order's."},
+	{"customer_missing", Error, "A number that is porting in has no customer_assignment."},
+	{"customer_differs", Error, "A number is assigned to a different customer than the order."},
+	{"losing_provider_differs", Warning, "A record lists a different provider than the order's losing provider."},
+	{"carriers_mixed", Warning, "The numbers have different underlying carriers."},
+	{"override_in_window", Warning, "An override applies to a number during the window, and takes precedence over the cutover."},
 
 	// Number portability data.
-	{"lookup_incomplete", Warning, "a portability lookup has failed or has not finished"},
-	{"lookup_carrier_differs", Warning, "the portability data names a carrier other than the losing provider"},
-	{"lookup_carriers_mixed", Warning, "the portability data shows the numbers on several networks"},
-	{"lookup_recent_port", Warning, "a number was ported less than 30 days ago"},
-	{"lookup_lrn_not_pinned", Warning, "an rn_pinned route does not use the number's LRN from before the port"},
-	{"lookup_cannot_prove", Warning, "the port will not be visible in the portability data"},
+	{"lookup_incomplete", Warning, "A portability lookup has failed or has not finished."},
+	{"lookup_carrier_differs", Warning, "The portability data shows a carrier other than the losing provider."},
+	{"lookup_carriers_mixed", Warning, "The portability data shows the numbers on several networks."},
+	{"lookup_recent_port", Warning, "A number was ported less than 30 days ago."},
+	{"lookup_lrn_not_pinned", Warning, "An rn_pinned route does not use the number's pre-port LRN."},
+	{"lookup_cannot_prove", Warning, "The port will not be visible in the portability data."},
 
 	// The way.
-	{"route_missing", Error, "a side has no route, or one that is not its own"},
-	{"no_healthy_gateway", Error, "an edge has no living gateway on a side"},
-	{"gateway_dark", Warning, "an edge has a dark gateway on a side"},
-	{"legacy_target_unsafe", Error, "from activating on the legacy route would bring calls back to us"},
-	{"destination_refused", Error, "a route does not allow a record's destination"},
-	{"destination_missing", Warning, "a shadow_did or rn_pinned route has no destination for a number, and dials the number itself"},
-	{"no_way_back", Warning, "the legacy route cannot be used after the flip"},
-	{"no_rollback_plan", Warning, "nobody has said when and how to go back"},
-	{"test_number_elsewhere", Error, "a number to be tested after the flip is not one of the order"},
-	{"no_test_carrier", Warning, "the plan wants test calls by a carrier, and no edge has one to place them by"},
-	{"no_rescue_route", Warning, "the plan counts on a rescue the route does not allow"},
+	{"route_missing", Error, "A route that the numbers use is not configured, or belongs to the other side."},
+	{"no_healthy_gateway", Error, "An edge cannot reach any gateway of a route."},
+	{"gateway_dark", Warning, "An edge cannot reach some gateways of a route."},
+	{"legacy_target_unsafe", Error, "The plan needs the legacy route after the port, but that route would loop calls back to the edge."},
+	{"destination_refused", Error, "A route does not allow a record's destination, or needs one that is missing."},
+	{"destination_missing", Warning, "A number on a shadow_did or rn_pinned route has no destination, so the route dials the public number."},
+	{"no_way_back", Warning, "The legacy route stops working after the port, so rollback is not possible."},
+	{"no_rollback_plan", Warning, "The plan does not say when to roll back or who decides."},
+	{"test_number_elsewhere", Error, "A test number is not in the order."},
+	{"no_test_carrier", Warning, "The plan calls for test calls through a carrier, but no edge has a test carrier."},
+	{"no_rescue_route", Warning, "The plan relies on a rescue that the route does not allow."},
 
 	// The fleet.
-	{"store_unrecovered", Error, "the store accepts no revision until it is recovered"},
-	{"revision_pending", Warning, "another revision waits for its outcome"},
-	{"no_replica", Warning, "the store has no replica"},
-	{"no_edges", Error, "the fleet has no member"},
-	{"edge_missing", Error, "a member has not been heard of lately"},
-	{"edge_not_ready", Error, "a member says that it is not ready"},
-	{"edge_clock_wide", Error, "a member's clock is too uncertain"},
-	{"edge_table_old", Error, "a member's table may lack what the store holds"},
-	{"edge_too_old", Error, "a member's release ignores the destinations of these numbers, or cannot read a switch"},
-	{"guard_small", Error, "the fleet's guard does not cover the clocks"},
+	{"store_unrecovered", Error, "Redis is recovering, so cutovers cannot be changed."},
+	{"revision_pending", Warning, "An earlier change is past its deadline and still pending."},
+	{"no_replica", Warning, "Redis has no replica."},
+	{"no_edges", Error, "No edge has joined the fleet."},
+	{"edge_missing", Error, "An edge has stopped sending heartbeats."},
+	{"edge_not_ready", Error, "An edge reports that it is not ready."},
+	{"edge_clock_wide", Error, "An edge's clock error exceeds clock.max_error."},
+	{"edge_table_old", Error, "An edge's number records may be out of date."},
+	{"edge_too_old", Error, "An edge runs a release that does not support per-number destinations or switches."},
+	{"guard_small", Error, "The fleet's guard time is too short for the current clock error."},
 }
 
 func finding(name string) (Known, bool) {

@@ -37,9 +37,9 @@ func (p Policy) Revoked(by Person, credential string) string {
 	}
 	switch account, ok := p.Directory.Account(by.Name); {
 	case !ok || credential != "" && credential != account.Credential:
-		return fmt.Sprintf("the token of %s was revoked, or is not configured on this edge", by.Name)
+		return fmt.Sprintf("the token of %s was revoked or is not configured on this edge", by.Name)
 	case !account.may(by.Role):
-		return fmt.Sprintf("%s no longer has the role %s", by.Name, by.Role)
+		return fmt.Sprintf("%s no longer has the %s role", by.Name, by.Role)
 	}
 	return ""
 }

@@ -24,7 +24,7 @@ func TestRevoked(t *testing.T) {
 		{"bo", "", ""}, // stored by an earlier release
 		{"bo", "old", "was revoked"},
 		{"di", "", "was revoked"},
-		{"cy", "same", "no longer has the role approver"},
+		{"cy", "same", "no longer has the approver role"},
 	} {
 		got := policy.Revoked(Person{tc.name, Approver}, tc.credential)
 		if (got == "") != (tc.want == "") || !strings.Contains(got, tc.want) {

@@ -152,12 +152,12 @@ func (l *linter) form() {
 	for _, err := range []error{l.o.Check(), l.p.Check()} {
 		if all, ok := err.(Mistakes); ok {
 			for _, m := range all {
-				l.say("document_invalid", m.Path, m.Remedy, "%s", m.Problem)
+				l.say("document_invalid", m.Path, m.Remedy, "%s: %s", m.Path, m.Problem)
 			}
 		}
 	}
 	if l.p.Order != l.o.ID {
-		l.say("document_invalid", "order", "plan a cutover of this order", "the plan is for order %s, not for %s", l.p.Order, l.o.ID)
+		l.say("document_invalid", "order", "plan a cutover for this order", "the plan is for order %s, not %s", l.p.Order, l.o.ID)
 	}
 }
 
@@ -174,11 +174,11 @@ func (l *linter) papers() {
 		return
 	}
 	if !slices.Contains(o.armStates(p.Purpose, again), o.PortingState) || (p.Purpose == Depart) != (o.Kind == PortOut) {
-		l.say("state_not_armable", "porting_state", "bring the order there first: "+list(spellings(o.armStates(p.Purpose, again))),
-			"%s is not a state in which a cutover for %s is armed", orNone(o.PortingState), p.Purpose)
+		problem, fix := o.stateAdvice(p.Purpose, again)
+		l.say("state_not_armable", "porting_state", fix, "%s", problem)
 	}
 	for _, e := range o.Exceptions {
-		l.say("exception_open", string(e.Kind), "have it cleared, or supplement the order", "%s since %s: %s", e.Kind, e.Since.UTC().Format(time.RFC3339), e.Reason)
+		l.say("exception_open", string(e.Kind), o.exceptionFix(e.Kind), "the order has an open exception (%s) since %s: %s", e.Kind, e.Since.UTC().Format(time.RFC3339), e.Reason)
 	}
 	if p.Purpose == Arrive {
 		l.authorisation()
@@ -188,7 +188,7 @@ func (l *linter) papers() {
 		return
 	}
 	if o.Live.Cutover != p.ID {
-		l.say("number_in_cutover", string(o.Live.Cutover), "make it a step of that cutover, or wait until it is settled", "the whole order is still in cutover %s", o.Live.Cutover)
+		l.say("number_in_cutover", string(o.Live.Cutover), "reuse that cutover's ID, or wait until it settles", "the order is still in cutover %s", o.Live.Cutover)
 	}
 }
 
@@ -196,7 +196,7 @@ func (l *linter) papers() {
 func (l *linter) checklist() {
 	p, c := l.p, &l.o.Checklist
 	if p.Purpose == Arrive && c.Emergency != Done && c.Emergency != NotNeeded {
-		l.say("emergency_open", "checklist.e911", fmt.Sprintf("register the E911 addresses, then run cutoverctl orders service %s e911 confirmed", l.o.ID), "emergency calls of these numbers may still send help by the old provider's record")
+		l.say("emergency_open", "checklist.e911", fmt.Sprintf("register them, then run: cutoverctl orders service %s e911 confirmed", l.o.ID), "the E911 addresses are not confirmed, so emergency calls may still use the losing provider's records")
 	}
 	var open []string
 	for _, task := range []struct {
@@ -208,7 +208,7 @@ func (l *linter) checklist() {
 		}
 	}
 	if len(open) > 0 && p.Purpose == Arrive {
-		l.say("checklist_open", "checklist", fmt.Sprintf("for each, run cutoverctl orders service %s SERVICE confirmed (or not_needed)", l.o.ID), "open: %s", list(open))
+		l.say("checklist_open", "checklist", fmt.Sprintf("mark each one confirmed or not_needed: cutoverctl orders service %s SERVICE confirmed", l.o.ID), "these services are still open: %s", list(open))
 	}
 }
 
@@ -218,12 +218,12 @@ const loaLife = 30 * 24 * time.Hour
 func (l *linter) authorisation() {
 	o := l.o
 	if o.Validation.State != Validated {
-		l.say("account_not_validated", "account_validation", "have name, address, account and PIN checked", "account validation is %s", cmp.Or(o.Validation.State, NotStarted))
+		l.say("account_not_validated", "account_validation", o.accountFix(), "the account is not validated (status: %s)", cmp.Or(o.Validation.State, NotStarted))
 	}
 	switch {
 	case o.LOA == nil:
-		l.say("loa_missing", "loa", "have the customer sign one", "there is no letter of authorisation")
+		l.say("loa_missing", "loa", o.loaFix(), "no LOA on file")
 	case l.f.Now.Sub(o.LOA.Signed) > loaLife:
-		l.say("loa_old", "loa", "have it signed again, or ask the losing provider", "signed %s, more than 30 days ago", o.LOA.Signed.UTC().Format(time.DateOnly))
+		l.say("loa_old", "loa", "get a new LOA, or confirm that the losing provider accepts this one", "the LOA was signed on %s, more than 30 days ago", o.LOA.Signed.UTC().Format(time.DateOnly))
 	}
 }

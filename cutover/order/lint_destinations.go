@@ -24,12 +24,12 @@ func (l *linter) destination(r *routing.Number, id routing.RouteID, side routing
 	})
 	switch {
 	case err != nil:
-		l.each(r.PublicNumber, "destination_refused", string(id), "correct the record, or the route's destinations.allow", "%s %s", field, err)
+		l.each(r.PublicNumber, "destination_refused", string(id), "correct the number record, or the route's destinations.allow", "%s %s", field, err)
 	case d == "" && len(route.Gateways) == 0 && route.Destinations.AllowsURIs():
-		l.each(r.PublicNumber, "destination_refused", string(id), "set it to the SIP URI of the customer's PBX", "%s is missing, and the route has no gateway", field)
+		l.each(r.PublicNumber, "destination_refused", string(id), "set it to the SIP URI of the customer's PBX", "the record has no %s, and the route has no gateway", field)
 	case d == "" && (route.Target == routing.ShadowDID || route.Target == routing.RNPinned):
-		l.each(r.PublicNumber, "destination_missing", string(id), "set it with cutoverctl numbers set NUMBER "+field+"=..., or acknowledge this if the gateway translates the number",
-			"%s is missing, so the %s route dials the public number; after the port, that call comes back to this edge", field, route.Target)
+		l.each(r.PublicNumber, "destination_missing", string(id), "accept this warning if the gateway translates the number, or set it: cutoverctl numbers set NUMBER "+field+"=DESTINATION",
+			"the record has no %s, so the %s route dials the public number, which loops back to the edge after the port", field, route.Target)
 	}
 	if d == "" {
 		return toPublicNumber

@@ -33,7 +33,7 @@ func (l *linter) take(n routing.PublicNumber, r *routing.Number) {
 func (l *linter) ways() {
 	p := l.p
 	if (p.Rollback.When == "" || p.Rollback.By == "") && !p.Purpose.Switches() {
-		l.say("no_rollback_plan", "rollback", "write rollback: { when, by, within }", "nobody has said what must be seen to go back, and who decides")
+		l.say("no_rollback_plan", "rollback", "plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file", "the plan does not say when to roll back or who decides")
 	}
 	rescuesChecked, healthChecked := map[*routing.Route]bool{}, map[*routing.Route]bool{}
 	for _, w := range slices.SortedFunc(maps.Keys(l.taken), func(a, b way) int {
@@ -42,10 +42,10 @@ func (l *linter) ways() {
 		route := l.f.Routes[w.route]
 		switch {
 		case route == nil:
-			l.each(l.taken[w], "route_missing", cmp.Or(string(w.route), "default of "+w.side.String()), "configure it, or correct the number records", "there is no such route for %s", w.side)
+			l.each(l.taken[w], "route_missing", cmp.Or(string(w.route), "default route of "+w.side.String()), "configure the route, or correct the number records", "the %s route is not configured", w.side)
 			continue
 		case route.Authority != w.side:
-			l.each(l.taken[w], "route_missing", string(w.route), "correct the number records", "the route belongs to %s, and records name it for %s", route.Authority, w.side)
+			l.each(l.taken[w], "route_missing", string(w.route), "correct the number records", "the route belongs to %s, but the number records use it for %s", route.Authority, w.side)
 			continue
 		case w.side == routing.Legacy && w.kind == toPublicNumber:
 			l.legacy(route)
@@ -70,15 +70,15 @@ func (l *linter) legacy(route *routing.Route) {
 	if route.Target != routing.PSTNSameTN {
 		return
 	}
-	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route"
+	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route"
 	switch p := l.p; {
 	case p.Purpose == Return && l.o.PortingState.ComesToUs():
-		l.say("legacy_target_unsafe", string(route.ID), do, "pstn_same_tn dials the number itself, which still comes to us in state %s", l.o.PortingState)
+		l.say("legacy_target_unsafe", string(route.ID), do, "a pstn_same_tn route dials the public number, which loops back to the edge while the order is %s", l.o.PortingState)
 	case p.Purpose == Return, p.Purpose.Switches(): // the rehearsal refuses a switch that would loop
 	case p.Rollback.Within > 0 || p.Rollback.Auto != nil || p.Rescue.FallbackAfterCut:
-		l.say("legacy_target_unsafe", string(route.ID), do+", or plan without a way back", "the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us")
+		l.say("legacy_target_unsafe", string(route.ID), do+", or plan without a rollback", "the plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge")
 	default:
-		l.say("no_way_back", string(route.ID), do, "pstn_same_tn cannot be used from activating on: there is no rollback and no fallback")
+		l.say("no_way_back", string(route.ID), do, "a pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible")
 	}
 }
 
@@ -86,7 +86,7 @@ func (l *linter) rescues(route *routing.Route) {
 	r := l.p.Rescue
 	wants := route.Authority == routing.Legacy && r.EarlyDisconnect || route.Authority == routing.SpeakOps && r.FallbackAfterCut
 	if wants && !route.Rescue {
-		l.say("no_rescue_route", string(route.ID), "allow the rescue on the route, or do not count on it", "the plan counts on a rescue that this route does not allow")
+		l.say("no_rescue_route", string(route.ID), "set rescue on the route, or remove it from the plan", "the plan relies on a rescue that this route does not allow")
 	}
 }
 
@@ -98,24 +98,24 @@ func (l *linter) health(e *EdgeFacts, w way) {
 	where := fmt.Sprintf("%s, route %s", e.ID, w.route)
 	switch {
 	case !ok:
-		l.say("route_missing", where, "configure the route there too", "this edge has no such route for %s", w.side)
+		l.say("route_missing", where, "add the route to this edge's configuration", "the %s route is not configured on this edge", w.side)
 	case h.Alive == 0:
-		l.say("no_healthy_gateway", where, "bring a gateway back before arming; for one that takes calls but answers no OPTIONS, its route says probe: { method: none }", "none of %d gateways towards %s answers", h.Of, w.side)
+		l.say("no_healthy_gateway", where, "restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS", "no gateway is responding (0 of %d on the %s side)", h.Of, w.side)
 	case h.Alive < h.Of:
-		l.say("gateway_dark", where, "look whether the others can carry everything", "%d of %d gateways towards %s answer", h.Alive, h.Of, w.side)
+		l.say("gateway_dark", where, "check that the remaining gateways can carry the full load: cutoverctl gateways", "only %d of %d gateways on the %s side are responding", h.Alive, h.Of, w.side)
 	}
 }
 
 func (l *linter) fleet() {
 	s := &l.f.Store
 	if !s.Recovered {
-		l.say("store_unrecovered", "store", "see cutoverctl store for the member it waits for", "the store is not recovered and accepts no revision")
+		l.say("store_unrecovered", "store", "see which edge it is waiting for: cutoverctl store status", "Redis is recovering, so cutovers cannot be changed")
 	}
 	if s.Pending != "" {
-		l.say("revision_pending", string(s.Pending), "wait for its outcome, or abort it", "revision %s has no outcome yet", s.Pending)
+		l.say("revision_pending", string(s.Pending), "wait for it to finish, or see which edge it is waiting for: cutoverctl store status", "an earlier change (%s) is still pending", s.Pending)
 	}
 	if s.Replicas == 0 {
-		l.say("no_replica", "store", "attach one, or list no_replica in cutover.accepted_warnings", "Redis has no replica")
+		l.say("no_replica", "store", "add one, or list no_replica in cutover.accepted_warnings", "Redis has no replica")
 	}
 }
 
@@ -129,10 +129,10 @@ func (l *linter) edges() {
 		}
 	}
 	if members == 0 {
-		l.say("no_edges", "fleet", "start an edge, and have it join", "no edge is a member of the fleet")
+		l.say("no_edges", "fleet", "start an edge and wait until it is ready", "no edge has joined the fleet")
 	}
 	if need := l.f.Store.Error + 2*widest; l.f.Fleet.Guard < need {
-		l.say("guard_small", "guard", "put the clocks right, or raise guard by a revision", "guard is %s, and the clocks alone need %s", l.f.Fleet.Guard, need)
+		l.say("guard_small", "guard", "synchronize the clocks and check the latency to Redis: cutoverctl edges", "the fleet's guard time is %s, but the current clock error requires at least %s", l.f.Fleet.Guard, need)
 	}
 }
 
@@ -142,28 +142,28 @@ func (l *linter) silence(e *EdgeFacts) time.Duration { return l.f.Now.Sub(e.Hear
 func (l *linter) edge(e *EdgeFacts) {
 	where := string(e.ID)
 	if age := l.silence(e); age > l.f.MaxHeartbeat {
-		l.say("edge_missing", where, "bring it back, or declare it off once it is really stopped", "last heard of %s ago, at %s", age.Round(time.Millisecond), e.Heartbeat.UTC().Format(time.RFC3339))
+		l.say("edge_missing", where, "start the edge, or if it is permanently stopped: "+e.ID.OffCommand(), "no heartbeat for %s, since %s", age.Round(time.Millisecond), e.Heartbeat.UTC().Format(time.RFC3339))
 		return // everything else it said is old
 	}
 	if e.NotReady != "" {
-		l.say("edge_not_ready", where, "put right what it says", "%s", e.NotReady)
+		l.say("edge_not_ready", where, "fix that problem, then check the edge: cutoverctl edges", "%s", e.NotReady)
 	}
 	if e.Health == nil {
 		return // it has just joined, and has told nothing of itself yet
 	}
 	if e.IgnoresDestinations && l.hasDestination {
-		l.say("edge_too_old", where, "upgrade it before arming", "its release ignores legacy_destination and speakops_destination, so it would dial the public number")
+		l.say("edge_too_old", where, "upgrade the edge before arming", "the edge's release ignores legacy_destination and speakops_destination, so it would dial the public number")
 	}
 	if e.IgnoresDestinations && l.o.Kind == Switch { // both came with the same release
-		l.say("edge_too_old", where, "upgrade it first", "its release cannot read a switch")
+		l.say("edge_too_old", where, "upgrade the edge first", "the edge's release does not support switches")
 	}
 	if e.Error > l.f.MaxError {
-		l.say("edge_clock_wide", where, "look at its clock samples and the way to the store", "its clock may be wrong by %s, and %s is allowed", e.Error, l.f.MaxError)
+		l.say("edge_clock_wide", where, "check NTP on its host and its latency to Redis", "the edge's clock error is %s, above the limit of %s", e.Error, l.f.MaxError)
 	}
 	switch age := l.f.Now.Sub(e.Table); {
 	case e.Table.IsZero():
-		l.say("edge_table_old", where, "wait until it has loaded its numbers, or look at its way to the store", "its table has not been complete since it started")
+		l.say("edge_table_old", where, "wait for it to finish, or check its connection to Redis", "the edge has not finished loading number records since it started")
 	case age > l.f.MaxTableAge:
-		l.say("edge_table_old", where, "look at its way to the store", "its table was last complete %s ago", age.Round(time.Millisecond))
+		l.say("edge_table_old", where, "check its connection to Redis", "the edge's number records were last in sync %s ago", age.Round(time.Millisecond))
 	}
 }

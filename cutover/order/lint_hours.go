@@ -90,10 +90,10 @@ func (l *linter) carrierWindow() {
 	from, till := h.on(first.UTC, zone)
 	switch {
 	case last.UTC.Before(from):
-		l.say("outside_carrier_hours", where, "plan it between these hours", "%s activates numbers on demand from %d to %d o'clock %s, and %s comes before: they would still be with the losing provider",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s activates numbers on demand from %d:00 to %d:00 %s, so at %s they would still be with the losing provider",
 			h.provider, h.from, h.till, h.zone, last)
 	case !first.UTC.Before(till):
-		l.say("outside_carrier_hours", where, "plan it between these hours", "%s activates numbers on demand from %d to %d o'clock %s, and by itself at the end: %s comes after, when calls already reach the new side",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s activates numbers on demand from %d:00 to %d:00 %s, and automatically at the end, so the port would be active before the flip at %s",
 			h.provider, h.from, h.till, h.zone, first)
 	}
 }

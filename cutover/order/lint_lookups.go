@@ -56,11 +56,11 @@ func (l *linter) lookups() {
 
 func (l *linter) lookup(x *Lookup) {
 	if x.Error != "" {
-		l.each(x.Number, "lookup_incomplete", "", "check the source with cutoverctl lookup", "no portability data: %s", x.Error)
+		l.each(x.Number, "lookup_incomplete", "", "check the source: cutoverctl lookup NUMBER", "no portability data: %s", x.Error)
 	}
 	if x.NotLosing {
-		l.each(x.Number, "lookup_carrier_differs", cmp.Or(x.Reseller, x.Owner), "check the CSR; the losing provider may resell that network, but an LSR to the wrong carrier is rejected",
-			"the portability data names %s, and the order names %s as the losing provider", cmp.Or(x.Reseller, x.Owner), l.o.LosingProvider)
+		l.each(x.Number, "lookup_carrier_differs", cmp.Or(x.Reseller, x.Owner), "check the CSR: the losing provider may be a reseller on that network, but an LSR sent to the wrong carrier is rejected",
+			"the portability data shows %s, but the order's losing provider is %s", cmp.Or(x.Reseller, x.Owner), l.o.LosingProvider)
 	}
 	if l.f.Now.Sub(x.PortedAt) < recentPort {
 		l.each(x.Number, "lookup_recent_port", x.PortedAt.UTC().Format(time.DateOnly), "confirm that the CSR is from the current carrier and that it accepts another port",
@@ -69,7 +69,7 @@ func (l *linter) lookup(x *Lookup) {
 	record, ok := l.record(x.Number)
 	route := l.f.Routes[cmp.Or(record.LegacyRoute, l.f.Legacy)]
 	if ok && x.LRN != 0 && route != nil && route.Target == routing.RNPinned && string(record.LegacyDestination) != x.LRN.String() {
-		l.each(x.Number, "lookup_lrn_not_pinned", x.LRN.String(), "set it with cutoverctl numbers set NUMBER legacy_destination="+x.LRN.String(),
-			"the rn_pinned route %s needs the LRN from before the port as legacy_destination", route.ID)
+		l.each(x.Number, "lookup_lrn_not_pinned", x.LRN.String(), "set it: cutoverctl numbers set NUMBER legacy_destination="+x.LRN.String(),
+			"the rn_pinned route %s needs the pre-port LRN as legacy_destination", route.ID)
 	}
 }

@@ -12,11 +12,11 @@ func (l *linter) billing() {
 	switch in := o.Numbers.Has(o.BillingNumber); {
 	case o.BillingNumber == 0, o.NumberType == routing.TollFree && !o.BillingNumber.TollFree(): // a local BTN needs a separate order
 	case o.Scope == Partial && in && o.NewBillingNumber == 0:
-		l.each(o.BillingNumber, "billing_number_in_partial", "billing_number", "give the account a new_billing_number first, or take it out of the order",
-			"the account's billing number leaves, and its other numbers may be disconnected with it")
+		l.each(o.BillingNumber, "billing_number_in_partial", "billing_number", "set a new BTN with --new-btn (new_billing_number in a file), or remove the BTN from the order",
+			"this partial port takes the BTN, which may disconnect the numbers that stay on the account")
 	case o.Scope == Full && !in:
-		l.each(o.BillingNumber, "billing_number_left_behind", "billing_number", "add it to the order, or say that it is no working number",
-			"the billing number is not in a full port")
+		l.each(o.BillingNumber, "billing_number_left_behind", "billing_number", "add it to the order, or accept this warning if it is not a working number",
+			"this full port does not include the BTN")
 	}
 }
 
@@ -27,7 +27,7 @@ func (l *linter) numbers() {
 		l.others(n)
 		record, ok := l.record(n)
 		if !ok {
-			l.each(n, "number_unknown", "", "import it, or look for a typing mistake", "the store has no record of it")
+			l.each(n, "number_unknown", "", "check for a typo, or create the record by planning again with --create-records", "no number record")
 			continue
 		}
 		l.claims(n, &record)
@@ -46,7 +46,7 @@ func (l *linter) numbers() {
 			ids = append(ids, id)
 		}
 		slices.Sort(ids)
-		l.say("carriers_mixed", "", "expect the order to be split, each part with a commitment of its own", "the numbers lie with %s", list(ids[:min(len(ids), examples)]))
+		l.say("carriers_mixed", "", "expect the order to be split, with one FOC date per carrier", "the numbers have different underlying carriers: %s", list(ids[:min(len(ids), examples)]))
 	}
 }
 
@@ -60,11 +60,11 @@ func (l *linter) record(n routing.PublicNumber) (routing.Number, bool) {
 func (l *linter) others(n routing.PublicNumber) {
 	if l.f.InCutover != nil {
 		if id, ok := l.f.InCutover(n); ok && id != l.p.ID {
-			do := "settle or cancel that cutover first"
+			do := "cancel that cutover, or wait until it settles"
 			if l.o.Kind == Switch {
 				do = fmt.Sprintf("cancel that cutover or roll it back instead: cutoverctl cutovers %s", id)
 			}
-			l.each(n, "number_in_cutover", string(id), do, "already in live cutover %s", id)
+			l.each(n, "number_in_cutover", string(id), do, "already in active cutover %s", id)
 		}
 	}
 	if l.f.InOrder != nil {
@@ -81,10 +81,10 @@ func (l *linter) leaves(id ID) string {
 	}
 	if l.f.Order != nil {
 		if o := l.f.Order(id); o != nil && o.finished() && o.emergencyOpen() {
-			return fmt.Sprintf(`settle that order, which waits for its 911 address alone: cutoverctl orders service %s e911 confirmed, or e911 waived --detail "WHY"`, id)
+			return fmt.Sprintf(`confirm or waive E911 so that the other order settles: cutoverctl orders service %s e911 confirmed, or e911 waived --detail "WHY"`, id)
 		}
 	}
-	return "take it out of one of the two"
+	return "remove the number from one of the two orders"
 }
 
 // claims is what a record says of kind, state and holder.
@@ -95,15 +95,15 @@ func (l *linter) claims(n routing.PublicNumber, r *routing.Number) {
 		if kind == "" {
 			kind = "(unknown)"
 		}
-		l.each(n, "number_type_differs", kind, "correct the record, or make another order for it", "its record says number_type %s, and the order %s", kind, o.NumberType)
+		l.each(n, "number_type_differs", kind, "correct the record, or move the number to a separate order", "the record has number_type %s, but the order has %s", kind, o.NumberType)
 	}
 	if first := l.p.Purpose.From(); r.RoutingAuthority != first {
-		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "settle what moved it, or plan from where it is",
-			"its record says routing_authority %s, and the first step begins with %s", r.RoutingAuthority, first)
+		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "correct the record, or wait for the cutover that moved the number to settle",
+			"the record has routing_authority %s, but the cutover starts from %s", r.RoutingAuthority, first)
 	}
 	if r.PortingState != o.PortingState && o.Kind != Switch {
-		l.each(n, "state_contradicts", orNone(r.PortingState), "wait until the state is written, or find out which other order moves it",
-			"its record says porting_state %s, and the order %s", orNone(r.PortingState), orNone(o.PortingState))
+		l.each(n, "state_contradicts", orNone(r.PortingState), "wait for the record to update, or check for another order: cutoverctl history NUMBER",
+			"the record has porting_state %s, but the order has %s", orNone(r.PortingState), orNone(o.PortingState))
 	}
 }
 
@@ -112,18 +112,18 @@ func (l *linter) owner(n routing.PublicNumber, r *routing.Number) {
 	switch {
 	case l.p.Purpose != Arrive:
 	case r.CustomerAssignment == "":
-		l.each(n, "customer_missing", "", "assign it before calls arrive", "it comes to speakops and no customer_assignment says for whom")
+		l.each(n, "customer_missing", "", "assign one: cutoverctl numbers set NUMBER customer_assignment=CUSTOMER", "the number is not assigned to a customer")
 	case !routing.SameName(r.CustomerAssignment, o.CustomerAssignment):
-		l.each(n, "customer_differs", string(r.CustomerAssignment), "look whose number it is: this is how a wrong number gets ported",
-			"its record belongs to customer %s, and the order to %s", r.CustomerAssignment, o.CustomerAssignment)
+		l.each(n, "customer_differs", string(r.CustomerAssignment), "verify who owns it, so that the wrong number is not ported",
+			"the number is assigned to customer %s, but the order is for %s", r.CustomerAssignment, o.CustomerAssignment)
 	}
 	serving := r.LosingProvider
 	if serving == "" {
 		serving = r.CurrentServingProvider
 	}
 	if serving != "" && !routing.SameName(serving, o.LosingProvider) && l.p.Purpose == Arrive {
-		l.each(n, "losing_provider_differs", string(serving), "ask who really serves it; a request to the wrong provider is rejected",
-			"its record names %s, and the order takes it from %s", serving, o.LosingProvider)
+		l.each(n, "losing_provider_differs", string(serving), "confirm the current provider, because an LSR sent to the wrong one is rejected",
+			"the record lists provider %s, but the order's losing provider is %s", serving, o.LosingProvider)
 	}
 }
 
@@ -132,7 +132,7 @@ func (l *linter) override(n routing.PublicNumber, r *routing.Number) {
 	if v.Kind == routing.OverrideNone || !v.From.Before(l.p.WindowClose.UTC) || !v.Until.After(l.p.WindowOpen.UTC) || !v.Until.After(l.f.Now) {
 		return
 	}
-	l.each(n, "override_in_window", v.Kind.String(), "lift it, or let it end before the window", "%s by %s until %s (%s) rules it during the window",
+	l.each(n, "override_in_window", v.Kind.String(), "let it expire before the window opens, or end it: cutoverctl override end NUMBER", "the override %s, set by %s until %s (%s), takes precedence during the window",
 		v.Kind, v.Author, v.Until.UTC().Format("2006-01-02T15:04:05Z"), quote(v.Reason))
 }
 
@@ -156,11 +156,11 @@ func (l *linter) siblings() {
 		}
 		if o.Scope == Full {
 			l.each(r.PublicNumber, "siblings_left_behind", string(o.LosingProvider), "add them to the order, or make it a partial port",
-				"a full port closes the account at %s, and numbers of it are not in the order", o.LosingProvider)
+				"a full port closes the account at %s, but some of its numbers are not in the order", o.LosingProvider)
 			continue
 		}
-		l.each(r.PublicNumber, "siblings_stay", string(o.LosingProvider), "have the losing provider confirm that they keep working",
-			"numbers of the customer stay at %s", o.LosingProvider)
+		l.each(r.PublicNumber, "siblings_stay", string(o.LosingProvider), "confirm with the losing provider that they stay in service",
+			"some of the customer's numbers stay with %s", o.LosingProvider)
 	}
 }
 
@@ -176,7 +176,7 @@ func (l *linter) blocks() {
 		if have := to - from; have >= 90 && have < 100 {
 			for n := hundred * 100; n < hundred*100+100; n++ {
 				if !l.o.Numbers[from:to].Has(n) {
-					l.each(n, "block_with_holes", fmt.Sprintf("%s-%02d", hundred*100, 99), "look whether they were forgotten", "the order has %d numbers of this hundred, and not these", have)
+					l.each(n, "block_with_holes", fmt.Sprintf("%s-%02d", hundred*100, 99), "check whether they were left out by mistake", "the order has %d numbers of this 100-number block, but omits the rest", have)
 				}
 			}
 		}

@@ -22,12 +22,12 @@ func (l *linter) times() {
 	switch {
 	case p.WindowClose.UTC.IsZero():
 	case !l.f.Now.Before(p.WindowClose.UTC) || !armed && soonest.After(p.WindowClose.UTC):
-		l.say("window_over", "window_close", "plan another window", "the window closes at %s, and no revision can take force before %s", p.WindowClose, soonest.UTC().Format(time.RFC3339))
+		l.say("window_over", "window_close", "set a new time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the window closes at %s, but the earliest possible flip is %s", p.WindowClose, soonest.UTC().Format(time.RFC3339))
 	case p.Mode == Scheduled && !p.At.UTC.IsZero() && !armed && soonest.After(p.At.UTC):
-		l.say("flip_too_soon", "at", "choose a later instant inside the window", "no revision can take force before %s, and the flip is planned at %s", soonest.UTC().Format(time.RFC3339), p.At)
+		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the earliest possible flip is %s, but the plan has %s", soonest.UTC().Format(time.RFC3339), p.At)
 	}
 	if length := p.WindowClose.UTC.Sub(p.WindowOpen.UTC); length > 24*time.Hour {
-		l.say("window_long", "window_close", "narrow the window to when people are there", "the window is open for %s", length)
+		l.say("window_long", "window_close", "shorten it to the hours when operators are available", "the window is %s long", length)
 	}
 }
 
@@ -42,7 +42,7 @@ func (l *linter) wall(key string, w Wall) {
 	case e != nil:
 		l.say("wall_time_wrong", key, e.Remedy, "%s", e.Problem)
 	case !again.Same(w):
-		l.say("wall_time_moved", key, "enter it again, and tell everybody which instant it is", "%s %s was %s when it was entered and is %s by today's rules",
+		l.say("wall_time_moved", key, "enter the time again, and notify everyone involved", "the time zone rules changed: %s %s was %s when it was entered, and is now %s",
 			w.Local, w.Zone, w.UTC.UTC().Format(time.RFC3339), again.UTC.Format(time.RFC3339))
 	}
 }
@@ -57,10 +57,10 @@ func (l *linter) commitment() {
 	foc := o.FOC
 	switch {
 	case foc == nil || foc.Version == "":
-		l.say("foc_missing", "foc", "wait for the commitment, and plan for it", "the losing provider has committed to nothing")
+		l.say("foc_missing", "foc", o.focFix(), "no FOC date yet")
 		return
 	case foc.Version != p.FOC:
-		l.say("foc_changed", "foc", "look at the commitment in force and plan again", "the plan was made for version %s, and %s is in force", quote(p.FOC), quote(foc.Version))
+		l.say("foc_changed", "foc", "move the cutover to the new date: cutoverctl reschedule "+string(p.ID), "the cutover was planned for FOC %s, but the current FOC is %s", quote(p.FOC), quote(foc.Version))
 	}
 	if foc.Due.UTC.IsZero() || p.WindowOpen.UTC.IsZero() || p.WindowClose.UTC.IsZero() {
 		return
@@ -75,13 +75,13 @@ func (l *linter) commitment() {
 	}
 	switch {
 	case until.Before(p.WindowOpen.UTC) || from.After(p.WindowClose.UTC):
-		l.say("foc_outside_window", "foc", "plan a window around the commitment, or have it changed", "committed to %s, and the window is from %s to %s", foc.Due, p.WindowOpen, p.WindowClose)
+		l.say("foc_outside_window", "foc", "request a different FOC date, or move the window: cutoverctl reschedule "+string(p.ID), "the FOC date, %s, is outside the window from %s to %s", foc.Due, p.WindowOpen, p.WindowClose)
 	case from.Before(p.WindowOpen.UTC) || until.After(p.WindowClose.UTC):
-		l.say("foc_partly_outside", "foc", "widen the window, or have somebody there outside it", "the port may activate between %s and %s, and the window is from %s to %s",
+		l.say("foc_partly_outside", "foc", "widen the window, or have an operator available outside it", "the port may activate between %s and %s, but the window is from %s to %s",
 			from.Format(time.RFC3339), until.Format(time.RFC3339), p.WindowOpen, p.WindowClose)
 	}
 	if l.f.Now.After(from.Add(purge)) || p.WindowOpen.UTC.After(from.Add(purge)) {
-		l.say("foc_expired", "foc", "supplement the order for another date", "due %s; what is pending is purged 30 days later", foc.Due)
+		l.say("foc_expired", "foc", "send a supplemental LSR to request a new date", "the FOC date is %s, and the NPAC purges a pending port 30 days after that", foc.Due)
 	}
 	l.dayOf(foc)
 	if p.Mode != Scheduled || p.At.UTC.IsZero() {
@@ -89,9 +89,9 @@ func (l *linter) commitment() {
 	}
 	switch {
 	case p.At.UTC.Before(from):
-		l.say("flip_before_foc", "at", "flip at the commitment or after it", "the flip is %s before the commitment %s: calls reach speakops that nobody has ported yet", from.Sub(p.At.UTC), foc.Due)
+		l.say("flip_before_foc", "at", "schedule the flip at or after the FOC time", "the flip is %s before the FOC at %s, so calls would go to speakops before the numbers are ported", from.Sub(p.At.UTC), foc.Due)
 	case p.At.UTC.After(until.Add(late)):
-		l.say("flip_long_after_foc", "at", "flip nearer to the commitment, and see that early_disconnect rescues", "the flip is %s after the commitment ends", p.At.UTC.Sub(until))
+		l.say("flip_long_after_foc", "at", "schedule the flip closer to the FOC time, and enable rescue.early_disconnect", "the flip is %s after the FOC, so the losing provider may already have disconnected the numbers", p.At.UTC.Sub(until))
 	}
 }
 
@@ -110,9 +110,9 @@ func (l *linter) leaving(foc *FOC) {
 	switch at := flip.UTC; {
 	case at.IsZero():
 	case at.Before(gone):
-		l.say("flip_before_leaving", where, "flip ten days after the numbers have gone", "the numbers leave at %s, and from %s on their calls would get 404", foc.Due, flip)
+		l.say("flip_before_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers do not port out until %s, but their calls would be rejected with 404 starting %s", foc.Due, flip)
 	case at.Before(gone.Add(goneFor)):
-		l.say("flip_soon_after_leaving", where, "flip ten days after the numbers have gone", "the numbers leave at %s, and callers whose carriers have not noticed would get 404 from %s on", foc.Due, flip)
+		l.say("flip_soon_after_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers port out at %s, and calls from carriers with stale routing would be rejected with 404 starting %s", foc.Due, flip)
 	}
 }
 
@@ -125,6 +125,6 @@ func (l *linter) dayOf(foc *FOC) {
 		return // said by wall
 	}
 	if day := foc.Due.UTC.In(zone).Weekday(); day == time.Saturday || day == time.Sunday {
-		l.say("foc_on_weekend", "foc", "ask whether the losing provider works that day, and who can be called", "%s is a %s", foc.Due, day)
+		l.say("foc_on_weekend", "foc", "confirm that the losing provider ports on that day, and get an on-call contact", "the FOC date, %s, is a %s", foc.Due, day)
 	}
 }

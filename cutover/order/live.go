@@ -16,7 +16,7 @@ func (s *stepping) fleet(ev Event) string {
 	}
 	live := s.o.Live
 	if live == nil {
-		return "no cutover of this order is live"
+		return "the order has no active cutover"
 	}
 	switch ev := ev.(type) {
 	case ArmFailed:
@@ -27,9 +27,9 @@ func (s *stepping) fleet(ev Event) string {
 		return s.disarmed(ev.Cancels)
 	case CancelFailed:
 		if live.Phase != Cancelling {
-			return "no cancellation of the cutover is under way"
+			return "the cutover is not being canceled"
 		}
-		s.page("cutover.cancel_failed", "cutover %s is still going to flip: %s", live.Cutover, ev.Reason)
+		s.page("cutover.cancel_failed", "cutover %s could not be canceled and will still flip: %s", live.Cutover, ev.Reason)
 		return ""
 	case CutoverFlipped:
 		return s.flipped(ev)
@@ -38,7 +38,7 @@ func (s *stepping) fleet(ev Event) string {
 	case CutoverSettled:
 		return s.settled()
 	}
-	return "not an event of an order"
+	return "this event does not apply to the order"
 }
 
 // MayArm says what keeps a cutover of that purpose, planned for that version of
@@ -55,33 +55,32 @@ func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 	again := o.Live != nil && (o.Live.Phase == Flipped || o.Live.Phase == RolledBack)
 	switch {
 	case o.Live.flips():
-		return fmt.Sprintf("cutover %s is %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is already %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
 	case again && o.Live.Cutover != id:
-		return fmt.Sprintf("the numbers are still in cutover %s; the next step is one of its own, until it is settled", o.Live.Cutover)
+		return fmt.Sprintf("the numbers are still in cutover %s; reuse that ID, or wait until it settles", o.Live.Cutover)
 	case (p == Depart) != (o.Kind == PortOut), p.Switches() != (o.Kind == Switch):
-		return fmt.Sprintf("a cutover for %s does not fit an order of kind %s", p, o.Kind)
+		return fmt.Sprintf("a cutover with purpose %s does not match an order of kind %s", p, o.Kind)
 	case o.Kind == Switch:
 		return ""
 	case !slices.Contains(o.armStates(p, again), o.PortingState):
-		return fmt.Sprintf("state %s is not one to arm a %s in; what is: %s", orNone(o.PortingState), p, list(spellings(o.armStates(p, again))))
+		problem, fix := o.stateAdvice(p, again)
+		return problem + "; " + fix
 	case p == Return || again:
 		return ""
 	}
 	switch {
 	case len(o.Exceptions) > 0:
-		return fmt.Sprintf("%s is open: %s", o.Exceptions[0].Kind, o.Exceptions[0].Reason)
+		return fmt.Sprintf("the order has an open exception (%s): %s", o.Exceptions[0].Kind, o.Exceptions[0].Reason)
 	case o.Cancel != nil:
-		return "the order is to be cancelled: " + o.Cancel.Reason
-	case o.FOC == nil || o.FOC.Version == "":
-		return "arming needs the version of the firm order commitment the cutover rests on; send foc_received (cutoverctl orders foc)"
-	case o.FOC.Version != foc:
-		return fmt.Sprintf("the plan is made for commitment %s, and %s is in force; plan again", quote(foc), quote(o.FOC.Version))
-	case p == Arrive && o.Validation.State != Validated:
-		return "the account is not validated; send account_checked (cutoverctl orders account)"
-	case p == Arrive && o.LOA == nil:
-		return "the letter of authorisation is missing; send loa_signed (cutoverctl orders loa)"
+		return "cancellation of the order was requested: " + o.Cancel.Reason
+	case o.FOC != nil && o.FOC.Version != "" && o.FOC.Version != foc:
+		return fmt.Sprintf("the cutover was planned for FOC %s, but the current FOC is %s; to update it: cutoverctl reschedule %s", quote(foc), quote(o.FOC.Version), id)
 	}
-	return ""
+	return o.lacks(
+		prerequisite{p == Arrive && o.LOA == nil, "a signed LOA", "loa %s"},
+		prerequisite{p == Arrive && o.Validation.State != Validated, "a validated account", "account %s validated"},
+		prerequisite{o.FOC == nil || o.FOC.Version == "", "an FOC date", "foc %s TIME"},
+	)
 }
 
 // armStates are the states in which a purpose may be armed; again means that
@@ -144,7 +143,7 @@ func (s *stepping) armed(revision cutover.RevisionID) string {
 	switch live.Phase {
 	case Arming:
 		if live.Revision != revision {
-			return fmt.Sprintf("revision %s is not the one being armed, %s", revision, live.Revision)
+			return fmt.Sprintf("revision %s is not being armed; %s is", revision, live.Revision)
 		}
 		live.Phase = Armed
 		if s.o.PortingState == routing.FOCConfirmed {
@@ -155,7 +154,7 @@ func (s *stepping) armed(revision cutover.RevisionID) string {
 		live.Revision = revision // a move
 	case Cancelling: // it was committed before it could be aborted: cancel what is armed now
 		live.Revision = revision
-		s.effects = append(s.effects, CancelCutover{live.Cutover, "it was armed while it was being cancelled"})
+		s.effects = append(s.effects, CancelCutover{live.Cutover, "it was armed while it was being canceled"})
 	default:
 		return fmt.Sprintf("cutover %s is %s", live.Cutover, live.Phase)
 	}
@@ -168,13 +167,13 @@ func (s *stepping) disarmed(revision cutover.RevisionID) string {
 	case !live.flips():
 		return fmt.Sprintf("cutover %s is %s; there is nothing to cancel", live.Cutover, live.Phase)
 	case live.Revision != revision:
-		return fmt.Sprintf("what was cancelled is revision %s, and %s is live", revision, live.Revision)
+		return fmt.Sprintf("revision %s was canceled, but the active revision is %s", revision, live.Revision)
 	}
 	if s.o.PortingState == routing.Armed {
 		s.must(routing.FOCConfirmed)
 	}
 	s.o.Live = live.Before
-	s.tell("cutover.cancelled", "cutover %s is cancelled", live.Cutover)
+	s.tell("cutover.cancelled", "cutover %s is canceled", live.Cutover)
 	return ""
 }
 
@@ -186,14 +185,14 @@ func (s *stepping) flipped(ev CutoverFlipped) string {
 	at := ev.At.UTC().Format(time.RFC3339Nano)
 	switch {
 	case !live.flips():
-		return fmt.Sprintf("cutover %s is %s already", live.Cutover, live.Phase)
+		return fmt.Sprintf("cutover %s is already %s", live.Cutover, live.Phase)
 	case ev.At.IsZero():
-		return "at is missing: when was it?"
+		return "the flip time (at) is missing"
 	case live.Revision != ev.Revision:
-		return fmt.Sprintf("what flipped is revision %s, and %s is live", ev.Revision, live.Revision)
+		return fmt.Sprintf("revision %s flipped, but the active revision is %s", ev.Revision, live.Revision)
 	}
 	if why := s.broken(); why != "" {
-		s.page("cutover.flipped_despite", "cutover %s flipped at %s before it could be cancelled (%s); decide whether to roll back",
+		s.page("cutover.flipped_despite", "cutover %s flipped at %s before it could be canceled (%s); decide whether to roll back",
 			live.Cutover, at, why)
 	}
 	switch {
@@ -209,14 +208,14 @@ func (s *stepping) flipped(ev CutoverFlipped) string {
 	}
 	live.Phase, live.Before = Flipped, nil
 	o.Exceptions, o.Cancel = nil, nil
-	s.tell("cutover.flipped", "cutover %s flipped at %s: %s holds %d numbers", live.Cutover, at, live.Purpose.To(), len(o.Numbers))
+	s.tell("cutover.flipped", "cutover %s flipped at %s: calls go to %s (numbers: %d)", live.Cutover, at, live.Purpose.To(), len(o.Numbers))
 	return ""
 }
 
 func (s *stepping) rolledBack(ev CutoverRolledBack) string {
 	live := s.o.Live
 	if live.Phase != Flipped || live.Revision != ev.Replaces {
-		return fmt.Sprintf("cutover %s is %s by revision %s; only what has flipped is rolled back", live.Cutover, live.Phase, live.Revision)
+		return fmt.Sprintf("cutover %s is %s (revision %s); only a flipped cutover can be rolled back", live.Cutover, live.Phase, live.Revision)
 	}
 	live.Phase, live.Revision = RolledBack, ev.Revision
 	s.tell("cutover.rolled_back", "cutover %s was rolled back at %s", live.Cutover, ev.At.UTC().Format(time.RFC3339Nano))
@@ -229,13 +228,13 @@ func (s *stepping) settled() string {
 	case live.flips():
 		return fmt.Sprintf("cutover %s is %s", live.Cutover, live.Phase)
 	case live.Phase == Flipped && live.Purpose == Arrive && o.PortingState != routing.Ported && o.PortingState != routing.CPRActive:
-		return fmt.Sprintf("state %s is not over: what was not activated has not settled", o.PortingState)
+		return fmt.Sprintf("the order is still %s; it settles after all numbers are activated", o.PortingState)
 	case live.Phase == Flipped && live.Purpose == Arrive && o.emergencyOpen():
-		s.page("order.e911_open", "order %s is not settled: %s", o.ID, noEmergency)
+		s.page("order.e911_open", "order %s is not settled: %s", o.ID, o.noEmergency())
 	case live.Phase == Flipped && live.Purpose == Arrive:
 		s.must(routing.Settled)
 	}
 	o.Live = nil
-	s.tell("order.settled", "order %s: authority is in the number records", o.ID)
+	s.tell("order.settled", "order %s: the number records now have the final routing_authority", o.ID)
 	return ""
 }

@@ -97,7 +97,7 @@ func (r report) err() error {
 	}
 	all := Mistakes(slices.Clone(*r.list))
 	if len(all) > maxMistakes {
-		all = append(all[:maxMistakes], Mistake{Problem: fmt.Sprintf("more than %d mistakes", maxMistakes), Remedy: "put these right first"})
+		all = append(all[:maxMistakes], Mistake{Problem: fmt.Sprintf("more than %d errors", maxMistakes), Remedy: "fix these first"})
 	}
 	slices.SortStableFunc(all, func(a, b Mistake) int { return cmp.Compare(nonzero(a.Line), nonzero(b.Line)) })
 	return all

@@ -30,7 +30,7 @@ const (
 )
 
 func (k kind) String() string {
-	return [...]string{"one value", "a text", "a list", "keys and values", "nothing"}[k]
+	return [...]string{"a single value", "a string", "a list", "a mapping", "nothing"}[k]
 }
 
 // node is one value of a document, whichever notation it came in.
@@ -52,10 +52,10 @@ type field struct {
 func parsed(data []byte, yamlToo bool, r report) (node, bool) {
 	switch {
 	case len(data) > maxDocument:
-		r.addf("", "split it", "larger than %d MiB", maxDocument>>20)
+		r.addf("", "split it", "the document is larger than %d MiB", maxDocument>>20)
 		return node{}, false
 	case len(bytes.TrimSpace(data)) == 0:
-		r.add("", "is empty", "write an order, or a cutover, or both")
+		r.add("", "the document is empty", "add an order, a cutover or both")
 		return node{}, false
 	}
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
@@ -73,7 +73,7 @@ func parseYAML(data []byte, r report) (node, bool) {
 		r.at(mistake.Line, "", mistake.Problem, mistake.Remedy)
 		return node{}, false
 	case root == nil:
-		r.add("", "is empty", "write an order, or a cutover, or both")
+		r.add("", "the document is empty", "add an order, a cutover or both")
 		return node{}, false
 	}
 	y := yamlReader{report: r}
@@ -93,7 +93,7 @@ func (y *yamlReader) node(n *yaml.Node, path string, depth int) node {
 	}
 	if y.nodes++; y.nodes > maxNodes || depth > maxDepth {
 		if !y.broken {
-			y.report.at(n.Line, path, "too many values, or too deep", "write less, and no aliases inside aliases")
+			y.report.at(n.Line, path, "the document is too large or too deeply nested", "simplify it, and avoid nested aliases")
 		}
 		y.broken = true
 		return node{kind: nullNode}
@@ -105,7 +105,7 @@ func (y *yamlReader) node(n *yaml.Node, path string, depth int) node {
 		for i := 0; i+1 < len(n.Content) && !y.broken; i += 2 {
 			key := n.Content[i]
 			if key.Kind != yaml.ScalarNode || key.ShortTag() == "!!merge" {
-				y.report.at(key.Line, path, "a key is not a word", "write key: value")
+				y.report.at(key.Line, path, "keys must be plain strings", "use the form key: value")
 				continue
 			}
 			out.fields = append(out.fields, field{key.Value, key.Line, y.node(n.Content[i+1], join(path, key.Value), depth+1)})
@@ -133,14 +133,14 @@ func parseJSON(data []byte, r report) (node, bool) {
 	n, err := j.value(0)
 	if err == nil {
 		if _, more := dec.Token(); more != io.EOF {
-			err = fmt.Errorf("something follows the document")
+			err = fmt.Errorf("unexpected data after the document")
 		}
 	}
 	if err != nil {
 		if err == io.EOF || err == io.ErrUnexpectedEOF {
-			err = fmt.Errorf("it ends too early")
+			err = fmt.Errorf("unexpected end of input")
 		}
-		r.at(j.at(), "", "not JSON: "+err.Error(), "look at this line and the one before it")
+		r.at(j.at(), "", "invalid JSON: "+err.Error(), "check this line and the one before it")
 		return node{}, false
 	}
 	return n, true
@@ -168,7 +168,7 @@ func (j *jsonReader) value(depth int) (node, error) {
 		return node{}, err
 	}
 	if j.nodes++; j.nodes > maxNodes || depth > maxDepth {
-		return node{}, fmt.Errorf("too many values, or too deep")
+		return node{}, fmt.Errorf("too large or too deeply nested")
 	}
 	n := node{line: j.at()}
 	switch t := token.(type) {

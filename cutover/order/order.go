@@ -170,7 +170,7 @@ func (s Span) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 func (s *Span) UnmarshalText(b []byte) error {
 	d, err := time.ParseDuration(string(b))
 	if err != nil {
-		return errors.New("not a length of time; write 90s, 15m or 4h")
+		return errors.New("not a valid duration; use a value such as 90s, 15m or 4h")
 	}
 	*s = Span(d)
 	return nil

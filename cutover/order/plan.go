@@ -105,7 +105,7 @@ type OutsideWindow struct {
 }
 
 func (e *OutsideWindow) Error() string {
-	return fmt.Sprintf("cutover %s: %s lies outside the window from %s to %s; choose an instant inside it, or plan another window",
+	return fmt.Sprintf("cutover %s: %s is outside the window from %s to %s; choose a time within the window, or use cutoverctl reschedule",
 		e.Plan, e.At.UTC().Format(time.RFC3339Nano), e.Open, e.Shut)
 }
 

@@ -22,7 +22,7 @@ func (p *Plan) Check() error {
 // plans of earlier releases are to be read.
 func (p *Plan) checkID(r report) {
 	if c := ident.Misfit(string(p.ID)); c != "" {
-		r.addf("id", "write letters, digits and - _ .", "%s has %s, and the fleet arms no cutover of such a name", quote(string(p.ID)), quote(c))
+		r.addf("id", "use letters, digits and - _ .", "%s contains %s, which is not allowed in a cutover ID", quote(string(p.ID)), quote(c))
 		return
 	}
 	name(r, "id", string(p.ID))
@@ -47,7 +47,7 @@ func (p *Plan) checkDraft(r report) {
 	texts(r.under("rollback"), "when", p.Rollback.When)
 	texts(r.under("rollback"), "by", p.Rollback.By)
 	if p.Rollback.Within < 0 || p.Rollback.Within.Duration() > 30*24*time.Hour {
-		r.under("rollback").addf("within", "write a time between 0s and 720h", "%s is not how long a way back stays open", p.Rollback.Within)
+		r.under("rollback").addf("within", "use a duration between 0s and 720h", "%s is out of range", p.Rollback.Within)
 	}
 	p.checkWatch(r)
 	for i := range p.Acknowledged {
@@ -55,11 +55,11 @@ func (p *Plan) checkDraft(r report) {
 		f, ok := finding(a.Warning)
 		switch {
 		case a.Warning == "":
-			at.add("warning", "is missing", "name the warning, as lint spells it")
+			at.add("warning", "missing", "use the warning's code, as shown by cutoverctl lint")
 		case !ok:
-			at.add("warning", quote(a.Warning)+" is no finding of lint", "write the name that lint shows")
+			at.add("warning", quote(a.Warning)+" is not a lint finding", "use the code shown by cutoverctl lint")
 		case f.Severity == Error:
-			at.add("warning", a.Warning+" is an error", "errors are put right, not acknowledged")
+			at.add("warning", a.Warning+" is an error, and only warnings can be accepted", "fix it instead")
 		}
 		name(at, "by", a.By)
 		needText(at, "because", a.Because)
@@ -72,7 +72,7 @@ const maxWindow = 14 * 24 * time.Hour
 func (p *Plan) checkTimes(r report) {
 	for _, key := range []string{"window_open", "window_close"} {
 		if p.walls()[key].IsZero() {
-			r.add(key, "is missing", "every flip lies in a window: write its first and its last instant")
+			r.add(key, "missing", "set both the start and the end of the window")
 		}
 	}
 	open, shut := p.WindowOpen.UTC, p.WindowClose.UTC
@@ -81,11 +81,11 @@ func (p *Plan) checkTimes(r report) {
 	}
 	switch {
 	case !open.Before(shut):
-		r.addf("window_close", "write an instant after it", "%s is not after window_open %s", p.WindowClose, p.WindowOpen)
+		r.addf("window_close", "choose a later time", "%s is not after the start of the window, %s", p.WindowClose, p.WindowOpen)
 	case shut.Sub(open) > maxWindow:
-		r.addf("window_close", "close it within 14 days of its opening", "the window is open for %s", shut.Sub(open))
+		r.addf("window_close", "shorten it to 14 days or less", "the window is %s long", shut.Sub(open))
 	case !p.At.UTC.IsZero() && (p.At.UTC.Before(open) || p.At.UTC.After(shut)):
-		r.addf("at", "choose an instant inside the window, or move the window", "%s lies outside the window from %s to %s", p.At, p.WindowOpen, p.WindowClose)
+		r.addf("at", "choose a time within the window, or move the window", "%s is outside the window from %s to %s", p.At, p.WindowOpen, p.WindowClose)
 	}
 }
 
@@ -93,26 +93,26 @@ func (p *Plan) checkMode(r report) {
 	switch p.Mode {
 	case Scheduled:
 		if p.At.IsZero() {
-			r.add("at", "is missing", "mode scheduled wants the instant of the flip")
+			r.add("at", "missing", "a scheduled cutover needs a flip time")
 		}
 		if p.OnClose != "" {
-			r.add("on_close", "means nothing in mode scheduled", "remove it: the flip has its instant")
+			r.add("on_close", "not allowed in a scheduled cutover", "remove it")
 		}
 	case Immediate:
 		if !p.Purpose.Switches() {
-			r.add("mode", "immediate is only for switches", "write scheduled, manual or on_evidence")
+			r.add("mode", "immediate is only for switches", "use scheduled, manual or on_evidence")
 		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {
-			r.addf("at", "remove it, or write mode: scheduled", "mode %s has no fixed instant", p.Mode)
+			r.addf("at", "remove it, or use mode scheduled", "a cutover in mode %s has no fixed flip time", p.Mode)
 		}
 		word(r, "on_close", p.OnClose)
 	}
 	switch {
 	case p.Mode == OnEvidence && p.Evidence == nil:
-		r.add("evidence", "is missing", "say which signals flip: provider_webhook, routing_number, native_ingress")
+		r.add("evidence", "missing", "list the signals that trigger the flip: provider_webhook, routing_number or native_ingress")
 	case p.Mode != OnEvidence && p.Evidence != nil:
-		r.addf("evidence", "remove it, or write mode: on_evidence", "is not asked in mode %s", p.Mode)
+		r.addf("evidence", "remove it, or use mode on_evidence", "not allowed in mode %s", p.Mode)
 	case p.Evidence != nil:
 		p.Evidence.check(r.under("evidence"), p.Purpose)
 	}
@@ -123,18 +123,18 @@ func (e *Rules) check(r report, purpose Purpose) {
 		word(r, "need", e.Need)
 	}
 	if !e.Webhook && e.RoutingNumber == nil && e.NativeIngress == nil {
-		r.add("", "names no rule", "write at least one of provider_webhook, routing_number, native_ingress")
+		r.add("", "no signals are listed", "add at least one of provider_webhook, routing_number and native_ingress")
 	}
 	e.RoutingNumber.check(r.under("routing_number"))
 	e.NativeIngress.check(r.under("native_ingress"))
 	if e.RoutingNumber != nil && len(e.LRNs) == 0 {
-		r.add("lrns", "is missing", "list the routing numbers of the switch that serves the numbers afterwards")
+		r.add("lrns", "missing", "list the LRNs of the switch that serves the numbers after the port")
 	}
 	if len(e.LRNs) > 100 || slices.ContainsFunc(e.LRNs, func(n routing.PublicNumber) bool { return !n.Valid() }) {
-		r.add("lrns", "is no list of routing numbers", "write 1 to 100 E.164 numbers")
+		r.add("lrns", "not a valid list of LRNs", "list 1 to 100 numbers in E.164 format")
 	}
 	if e.NativeIngress != nil && purpose == Return {
-		r.add("native_ingress", "proves nothing about a number that goes back", "use provider_webhook or routing_number with the old switch's lrns")
+		r.add("native_ingress", "cannot prove a snapback", "use provider_webhook, or routing_number with the LRNs of the original switch")
 	}
 }
 
@@ -143,12 +143,12 @@ func (t *Threshold) check(r report) {
 		return
 	}
 	if t.Originators < 1 || t.Originators > 100 {
-		r.addf("originators", "write 1 to 100", "%d is no number of networks", t.Originators)
+		r.addf("originators", "use 1 to 100", "%d is out of range", t.Originators)
 	}
 	if t.Numbers < 1 || t.Numbers > 1000 {
-		r.addf("numbers", "write 1 to 1000", "%d is out of range", t.Numbers)
+		r.addf("numbers", "use 1 to 1000", "%d is out of range", t.Numbers)
 	}
 	if t.Within.Duration() < time.Second || t.Within.Duration() > 24*time.Hour {
-		r.addf("within", "write a time between 1s and 24h", "%s is out of range", t.Within)
+		r.addf("within", "use a duration between 1s and 24h", "%s is out of range", t.Within)
 	}
 }

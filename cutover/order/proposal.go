@@ -63,7 +63,7 @@ func (p Proposal) Digest() Digest {
 	}
 	text, err := json.Marshal(body)
 	if err != nil {
-		panic("order: a proposal outside the vocabulary: " + err.Error())
+		panic("order: cannot encode proposal: " + err.Error())
 	}
 	sum := sha256.Sum256(text)
 	return Digest(hex.EncodeToString(sum[:]))
@@ -137,21 +137,21 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 	}
 	switch {
 	case !by.may(Approver):
-		return no("%s may not approve; ask somebody with the role approver", by.Name)
+		return no("%s cannot approve; ask an operator with the approver role", by.Name)
 	case policy.SecondPerson && by.Is(p.Plan.Author):
-		return no("%s wrote this plan; a second person approves it", by.Name)
+		return no("%s planned this cutover, so a second person must approve it", by.Name)
 	}
 	if p.Action == ArmAction && policy.WantsRehearsal {
 		switch {
 		case rehearsal == nil:
-			return no("nothing was rehearsed; run cutoverctl rehearse %s", p.Plan.ID)
+			return no("the cutover has not been rehearsed; run cutoverctl rehearse %s", p.Plan.ID)
 		case rehearsal.Digest != digest:
-			return no("the rehearsal was of another plan, list or commitment; rehearse again")
+			return no("the plan, numbers or FOC changed after the rehearsal; rehearse again")
 		case now.Sub(rehearsal.At) > policy.RehearsalLife || rehearsal.At.After(now):
-			return no("the rehearsal of %s is older than %s; rehearse again", rehearsal.At.UTC().Format(time.RFC3339), policy.RehearsalLife)
+			return no("the rehearsal at %s is more than %s old; rehearse again", rehearsal.At.UTC().Format(time.RFC3339), policy.RehearsalLife)
 		}
 		if failed := rehearsal.Failures(p.Order, p.Plan); len(failed) > 0 {
-			return no("the rehearsal did not pass: %s", failed[0])
+			return no("the rehearsal failed: %s", failed[0])
 		}
 	}
 	return Approval{Digest: digest, Action: p.Action, By: by, Credential: policy.Credential(by.Name), At: now.UTC(), Expires: now.Add(policy.Life).UTC()}, nil
@@ -161,9 +161,9 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 func (a Approval) Void(p Proposal, now time.Time) string {
 	switch {
 	case a.Action != p.Action:
-		return fmt.Sprintf("it is for %s", a.Action)
+		return fmt.Sprintf("it was given for a different action (%s)", a.Action)
 	case a.Digest != p.Digest():
-		return "numbers, steps or commitment were edited since"
+		return "the numbers, plan or FOC changed afterward"
 	case !now.Before(a.Expires) || now.Before(a.At):
 		return "it expired at " + a.Expires.UTC().Format(time.RFC3339)
 	}
@@ -175,20 +175,20 @@ func (a Approval) Void(p Proposal, now time.Time) string {
 func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy Policy) error {
 	no := func(format string, args ...any) error { return &Disapproved{p.Action, fmt.Sprintf(format, args...)} }
 	if !by.may(Operator) {
-		return no("%s may only look; ask somebody with the role operator", by.Name)
+		return no("%s has read-only access; the operator role is required", by.Name)
 	}
 	if !policy.SecondPerson {
 		return nil
 	}
-	why := "nobody approved it; ask a second person with the role approver"
+	why := "not approved yet; ask a second person with the approver role"
 	for _, a := range approvals {
 		switch void := a.Void(p, now); {
 		case void != "":
-			why = fmt.Sprintf("the approval of %s is void: %s", a.By.Name, void)
+			why = fmt.Sprintf("the approval by %s is no longer valid: %s", a.By.Name, void)
 		case !a.By.may(Approver):
-			why = fmt.Sprintf("%s may not approve", a.By.Name)
+			why = fmt.Sprintf("%s does not have the approver role", a.By.Name)
 		case a.By.Is(by.Name) || a.By.Is(p.Plan.Author):
-			why = fmt.Sprintf("%s approved it and is the same person that plans or acts; it takes two", a.By.Name)
+			why = fmt.Sprintf("%s approved it, but also planned it or is carrying it out; a second person is required", a.By.Name)
 		default:
 			return nil
 		}
@@ -201,11 +201,11 @@ func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy P
 func (o Order) Edit(next Order) (Order, error) {
 	switch {
 	case next.ID != o.ID:
-		return o, &Refused{o.ID, "edit", "an order keeps its id; make another one"}
+		return o, &Refused{o.ID, "edit", "an order's ID cannot be changed; create a new order"}
 	case next.Revision != o.Revision:
-		return o, &Refused{o.ID, "edit", fmt.Sprintf("somebody edited it meanwhile: it is at revision %d, not %d; read it again", o.Revision, next.Revision)}
+		return o, &Refused{o.ID, "edit", fmt.Sprintf("another operator edited it (it is now at version %d, not %d); reload it and try again", o.Revision, next.Revision)}
 	case o.Live != nil:
-		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first, and settle what has flipped", o.Live.Cutover, o.Live.Phase)}
+		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first, or wait for it to settle if it has flipped", o.Live.Cutover, o.Live.Phase)}
 	}
 	next.Standing, next.Revision = o.Standing, o.Revision+1
 	if err := next.Check(); err != nil {
@@ -219,9 +219,9 @@ func (o Order) Edit(next Order) (Order, error) {
 func (p Plan) Edit(next Plan, author string, live *Live) (Plan, error) {
 	switch {
 	case next.ID != p.ID || next.Order != p.Order:
-		return p, &Refused{p.Order, "edit", "a plan keeps its id and its order; make another one"}
+		return p, &Refused{p.Order, "edit", "a plan's ID and order cannot be changed; create a new plan"}
 	case next.Revision != p.Revision:
-		return p, &Refused{p.Order, "edit", fmt.Sprintf("somebody edited it meanwhile: it is at revision %d, not %d; read it again", p.Revision, next.Revision)}
+		return p, &Refused{p.Order, "edit", fmt.Sprintf("another operator edited the plan (it is now at version %d, not %d); reload it and try again", p.Revision, next.Revision)}
 	case live.flips() && live.Cutover == p.ID:
 		return p, &Refused{p.Order, "edit", fmt.Sprintf("cutover %s is %s; move or cancel it", p.ID, live.Phase)}
 	}

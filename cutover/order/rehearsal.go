@@ -111,23 +111,23 @@ func (s *Stage) failures(o *Order, p *Plan) []string {
 			asked = true
 			switch {
 			case len(a.Wrong) > 0:
-				add("%s T, %s: %s", when, a.Wrong[0].PublicNumber, a.Wrong[0].Decision)
+				add("%s the flip, %s: %s", when, a.Wrong[0].PublicNumber, a.Wrong[0].Decision)
 			case a.Right != len(o.Numbers):
-				add("%s T, %d of %d numbers were asked", when, a.Right, len(o.Numbers))
+				add("%s the flip, only %d of %d numbers were checked", when, a.Right, len(o.Numbers))
 			}
 		}
 		if !asked {
-			add("was not asked about %s T", when)
+			add("routing %s the flip was not checked", when)
 		}
 	}
 	for _, probe := range s.Probes {
 		if !probe.Alive {
-			add("gateway %s of route %s: %s", probe.Gateway, probe.Route, probe.Detail)
+			add("gateway %s on route %s: %s", probe.Gateway, probe.Route, probe.Detail)
 		}
 	}
 	if s.Uncalled != "" {
 		if p.Rollback.Auto != nil {
-			add("rollback.auto rests on test calls, and this edge places none: %s", s.Uncalled)
+			add("rollback.auto requires test calls, but this edge cannot place them: %s", s.Uncalled)
 		}
 		return failed
 	}
@@ -140,7 +140,7 @@ func (s *Stage) failures(o *Order, p *Plan) []string {
 			good = good || c.Side == side
 		}
 		if !good {
-			add("no test call went to %s", side)
+			add("no test call was placed to %s", side)
 		}
 	}
 	return failed

@@ -7,8 +7,10 @@ import (
 )
 
 // noEmergency is why an order does not settle.
-const noEmergency = "the 911 address of its numbers is not confirmed, and emergency calls may send help to the wrong place; " +
-	"cutoverctl orders service says that it is confirmed, not needed, or who answers for it"
+func (o *Order) noEmergency() string {
+	return "the E911 address is not confirmed, so emergency calls may be dispatched to the wrong location; " +
+		"mark it confirmed, not_needed or waived: cutoverctl orders service " + string(o.ID) + " e911 confirmed"
+}
 
 // emergencyOpen says that nobody has confirmed where help is sent for numbers that came to us.
 // Only the countries of code 1 have 911, and nobody makes emergency calls from a toll-free number.
@@ -37,7 +39,7 @@ func (s *stepping) service(ev ServiceChanged) string {
 	*o.Checklist.task(ev.Service) = ev.State
 	if o.finished() && !o.emergencyOpen() {
 		s.must(routing.Settled)
-		s.tell("order.settled", "order %s is settled: its 911 address is taken care of", o.ID)
+		s.tell("order.settled", "order %s is settled now that E911 is resolved", o.ID)
 	}
 	return ""
 }

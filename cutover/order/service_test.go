@@ -34,7 +34,7 @@ func TestWhichPortsWaitForA911Address(t *testing.T) {
 
 // Whoever plans numbers that another order holds for its 911 address alone reads how to settle it.
 func TestLintNamesTheCommandThatSettlesAnotherOrder(t *testing.T) {
-	for state, want := range map[TaskState]string{Open: "cutoverctl orders service o-9 e911 confirmed", Done: "take it out of one of the two"} {
+	for state, want := range map[TaskState]string{Open: "cutoverctl orders service o-9 e911 confirmed", Done: "remove the number from one of the two orders"} {
 		s := newStory()
 		other := portedOrder(12025550102)
 		other.ID, other.Live, other.Checklist.Emergency = "o-9", nil, state

@@ -121,19 +121,19 @@ func (s *stepping) page(what, text string, args ...any) {
 
 // elsewhere names the event that a state rests on, where it has one of its own.
 var elsewhere = map[routing.PortingState]string{
-	routing.FOCConfirmed:    "send foc_received with the commitment (cutoverctl orders foc), or exception_cleared",
-	routing.Armed:           "arm the cutover; the state follows when every edge has journaled it",
-	routing.Activating:      "it follows the flip of the cutover",
-	routing.CPRActive:       "it follows the flip of the cutover",
-	routing.PartiallyActive: "send activation_seen with the numbers (cutoverctl orders activated)",
-	routing.Ported:          "send activation_seen (cutoverctl orders activated)",
-	routing.Rejected:        "send exception_raised (cutoverctl orders reject --reason ...)",
-	routing.ROCDeclined:     "send exception_raised (cutoverctl orders reject --reason ...)",
-	routing.Jeopardy:        "send exception_raised (cutoverctl orders jeopardy --reason ...)",
-	routing.Conflict:        "send exception_raised (cutoverctl orders conflict --reason ...)",
-	routing.CancelPending:   "send cancel_asked (cutoverctl orders cancel --reason ...)",
-	routing.Cancelled:       "send cancel_confirmed (cutoverctl orders cancelled)",
-	routing.SnapbackPending: "send snapback_asked (cutoverctl orders snapback --reason ...)",
+	routing.FOCConfirmed:    "record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear",
+	routing.Armed:           "arm the cutover with cutoverctl arm",
+	routing.Activating:      "it is set when the cutover flips",
+	routing.CPRActive:       "it is set when the cutover flips",
+	routing.PartiallyActive: "record the active numbers with cutoverctl orders activated",
+	routing.Ported:          "use cutoverctl orders activated",
+	routing.Rejected:        "use cutoverctl orders reject",
+	routing.ROCDeclined:     "use cutoverctl orders reject",
+	routing.Jeopardy:        "use cutoverctl orders jeopardy",
+	routing.Conflict:        "use cutoverctl orders conflict",
+	routing.CancelPending:   "use cutoverctl orders cancel",
+	routing.Cancelled:       "use cutoverctl orders cancelled",
+	routing.SnapbackPending: "use cutoverctl orders snapback",
 }
 
 // unsaid are the states that a new order passes on its way to being submitted.
@@ -146,26 +146,27 @@ func (s *stepping) advance(to routing.PortingState) string {
 	o := &s.o
 	switch {
 	case elsewhere[to] != "":
-		return fmt.Sprintf("%s is not entered by hand; %s", to, elsewhere[to])
+		return fmt.Sprintf("%s cannot be set directly; %s", to, elsewhere[to])
 	case o.alreadyPassed(to):
 		return ""
 	case o.Live.flips() && to != routing.PortedOut:
-		return fmt.Sprintf("cutover %s is %s; cancel it first, or raise an exception, which cancels it", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is %s; cancel it first, or record an exception, which cancels it", o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.Live != nil, to == routing.SnappedBack && o.Live != nil && o.Live.Phase != RolledBack:
-		return fmt.Sprintf("%s follows cutover %s, which is %s", to, o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("%s is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.PortingState == routing.Ported && o.emergencyOpen():
-		return noEmergency
+		return o.noEmergency()
 	case to == routing.Draft && o.Kind == PortOut:
-		return "what comes back comes by an order of kind port_in"
+		return "a port-out cannot be restarted; to bring the numbers back, create a port_in order"
 	case to == routing.PortOutPending && o.Kind != PortOut:
-		return "this order brings numbers in; a number that leaves has an order of kind port_out"
+		return "this order is a port-in; to port numbers out, create a port_out order"
 	}
 	paper := to == routing.Submitted || to == routing.LOAReady || to == routing.ROCSubmitted
-	switch {
-	case paper && o.LOA == nil:
-		return "the letter of authorisation is missing; send loa_signed (cutoverctl orders loa)"
-	case to == routing.Submitted && o.Validation.State == Failed: // most carriers validate after the submission; arming waits for it
-		return "the account check failed; correct the order, and send account_checked pending or validated (cutoverctl orders account)"
+	failed := to == routing.Submitted && o.Validation.State == Failed // most carriers validate after the submission; arming waits for it
+	if reason := o.lacks(
+		prerequisite{paper && o.LOA == nil, "a signed LOA", "loa %s"},
+		prerequisite{failed, "corrected account details, because validation failed", "account %s pending"},
+	); reason != "" {
+		return reason
 	}
 	// The first submission of an order that was planned with its FOC does not ask for a new one.
 	confirmed := o.Confirmed()
@@ -227,9 +228,9 @@ func (s *stepping) loa(l LOA) string {
 	case !r.none():
 		return r.err().Error()
 	case l.Signed.After(s.now):
-		return fmt.Sprintf("signed %s, which is yet to come", l.Signed.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("the signature date %s is in the future", l.Signed.UTC().Format(time.RFC3339))
 	case old != nil && old.Version == l.Version && *old != l:
-		return fmt.Sprintf("version %s of the letter is another one; give a changed letter a version of its own", l.Version)
+		return fmt.Sprintf("a different LOA with version %s is already on file; give the new one its own --version", l.Version)
 	}
 	s.o.LOA = &l
 	return ""
@@ -259,13 +260,13 @@ func (s *stepping) foc(f FOC) string {
 	case !r.none():
 		return r.err().Error()
 	case f.Due.UTC.IsZero() || !f.Until.IsZero() && f.Until.UTC.IsZero():
-		return "the commitment's times are not resolved to instants"
+		return "the FOC time has no UTC value; include a time zone"
 	case !takesFOC(s.o.PortingState):
-		return fmt.Sprintf("a commitment means nothing in state %s; it answers a submitted order", orNone(s.o.PortingState))
+		return fmt.Sprintf("the order is in state %s, and only a submitted order can have an FOC date", orNone(s.o.PortingState))
 	case old != nil && old.Version == f.Version && old.Due.Same(f.Due) && old.Until.Same(f.Until):
 		return "" // the provider said it twice
 	case old != nil && old.Version == f.Version:
-		return fmt.Sprintf("version %s commits to %s already; give a changed commitment a version of its own", f.Version, old.Due)
+		return fmt.Sprintf("FOC version %s is already recorded for %s; give the new FOC its own --version", f.Version, old.Due)
 	}
 	if f.Received.IsZero() {
 		f.Received = s.now.UTC()
@@ -274,7 +275,7 @@ func (s *stepping) foc(f FOC) string {
 	if s.o.PortingState == routing.Submitted {
 		s.must(routing.FOCConfirmed)
 	}
-	s.tell("order.foc", "order %s: commitment %s for %s", s.o.ID, f.Version, f.Due)
+	s.tell("order.foc", "order %s: FOC %s received for %s", s.o.ID, f.Version, f.Due)
 	return ""
 }
 
@@ -284,11 +285,11 @@ func (s *stepping) activation(numbers Numbers) string {
 	o := &s.o
 	switch {
 	case o.Kind != PortIn:
-		return "this order takes numbers away; send advanced to ported_out (cutoverctl orders advance)"
+		return "this order is a port-out; to record that it is complete, use cutoverctl orders advance with ported_out"
 	case o.PortingState == routing.Ported || o.PortingState == routing.Settled || o.PortingState == routing.CPRActive:
 		return "" // said twice
 	case !takesFOC(o.PortingState) && !o.PortingState.ComesToUs() || o.PortingState == routing.SnapbackPending:
-		return fmt.Sprintf("numbers are not activated in state %s", orNone(o.PortingState))
+		return fmt.Sprintf("numbers cannot be activated while the order is in state %s", orNone(o.PortingState))
 	}
 	for _, n := range numbers {
 		if !o.Numbers.Has(n) {
@@ -312,7 +313,7 @@ func (s *stepping) activation(numbers Numbers) string {
 		o.Waiting = left
 	}
 	if !o.PortingState.ComesToUs() {
-		s.page("order.activated_early", "order %s: %d of %d numbers are activated, and the cutover has not flipped; flip now",
+		s.page("order.activated_early", "order %s: %d of %d numbers are already active, but the cutover has not flipped; flip it now",
 			o.ID, len(o.Numbers)-len(o.Waiting), len(o.Numbers))
 	}
 	return ""
@@ -330,14 +331,14 @@ func (s *stepping) snapback(ev SnapbackAsked) string {
 	case !r.none():
 		return r.err().Error()
 	case s.o.Kind != PortIn:
-		return "this order takes numbers away; what goes back is a port-in of its own"
+		return "this order is a port-out; to bring the numbers back, create a port_in order"
 	case !s.o.PortingState.ComesToUs():
-		return "nothing was activated; an order that is not wanted any more is cancelled: send cancel_asked (cutoverctl orders cancel --reason ...)"
+		return "no numbers have been activated; to stop the port, use cutoverctl orders cancel"
 	}
 	if reason := s.move(to); reason != "" {
 		return reason
 	}
-	s.page("order.snapback", "order %s goes back to %s: %s (%s)", s.o.ID, s.o.LosingProvider, ev.Reason, ev.By)
+	s.page("order.snapback", "order %s is snapping back to %s: %s (%s)", s.o.ID, s.o.LosingProvider, ev.Reason, ev.By)
 	return ""
 }
 

@@ -21,15 +21,15 @@ func (s *stepping) raise(e Exception) string {
 	case !r.none():
 		return r.err().Error()
 	case o.PortingState.ComesToUs() && o.Kind == PortIn:
-		return "the numbers are activated, and an exception stops nothing any more; going back is snapback_asked (cutoverctl orders snapback --reason ...)"
+		return "the numbers are already active; to reverse the port, use cutoverctl orders snapback"
 	case !takesFOC(o.PortingState) && o.PortingState != routing.Rejected && o.PortingState != routing.ROCDeclined && o.PortingState != routing.CancelPending && submitted:
-		return fmt.Sprintf("there is nothing to hold back in state %s", orNone(o.PortingState))
+		return fmt.Sprintf("exceptions do not apply to an order in state %s", orNone(o.PortingState))
 	case e.Kind == Rejection && !submitted:
-		return "nothing was submitted that could be rejected"
+		return "the order has not been submitted, so it cannot be rejected"
 	case e.Kind == Rejection && o.Kind == PortOut:
-		return "we are the losing provider of this order; refuse it by advancing it to settled"
+		return "this order is a port-out; to refuse it, use cutoverctl orders refuse, or advance it to settled"
 	case e.Kind == Rejection && (o.PortingState == routing.Released || o.PortingState == routing.CPRScheduled):
-		return "the number is released and no longer the other side's to reject; raise jeopardy to freeze the order"
+		return "the losing RespOrg has already released the numbers; to stop the cutover, use cutoverctl orders jeopardy"
 	}
 	if e.Since.IsZero() {
 		e.Since = s.now.UTC()
@@ -49,17 +49,17 @@ func (s *stepping) lift(ev ExceptionCleared) string {
 	i := o.exception(ev.Kind)
 	switch {
 	case ev.Kind == Rejection:
-		return "a rejection is answered by a supplement: advance the order to submitted, or roc_submitted"
+		return "a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit"
 	case i < 0:
-		return fmt.Sprintf("no %s is open", ev.Kind)
+		return fmt.Sprintf("the order has no open %s", ev.Kind)
 	case strings.TrimSpace(ev.Reason) == "":
-		return "the reason is missing; say what changed"
+		return "the reason is missing; describe what changed with --reason"
 	case ev.Kind == ConflictOf && ev.Side != Losing && s.now.Before(o.Exceptions[i].Since.Add(conflictTimer)):
-		return fmt.Sprintf("before %s only the losing provider lifts a conflict; send side: losing when it did",
+		return fmt.Sprintf("until %s, only the losing provider can clear a conflict; if it did, add --side losing",
 			o.Exceptions[i].Since.Add(conflictTimer).UTC().Format(time.RFC3339))
 	}
 	s.drop(ev.Kind)
-	s.tell("order.cleared", "order %s: %s is lifted: %s; it needs to be armed again", o.ID, ev.Kind, ev.Reason)
+	s.tell("order.cleared", "order %s: %s cleared: %s; arm the cutover again", o.ID, ev.Kind, ev.Reason)
 	return ""
 }
 
@@ -72,13 +72,13 @@ func (s *stepping) cancel(ev CancelAsked) string {
 		return r.err().Error()
 	}
 	if o.Cancel != nil {
-		return "asked already by " + o.Cancel.By
+		return "cancellation was already requested by " + o.Cancel.By
 	}
 	if err := (routing.Move{NumberType: o.NumberType, From: o.PortingState, To: routing.CancelPending}).Check(); err != nil {
 		return err.Error()
 	}
 	o.Cancel = &request
-	s.tell("order.cancel_asked", "order %s: %s asks to cancel: %s", o.ID, ev.By, ev.Reason)
+	s.tell("order.cancel_asked", "order %s: %s requested cancellation: %s", o.ID, ev.By, ev.Reason)
 	return ""
 }
 
@@ -95,13 +95,13 @@ func (s *stepping) withdraw() string {
 
 func (s *stepping) cancelled() string {
 	if s.o.PortingState != routing.CancelPending && s.o.PortingState != routing.Conflict {
-		return "no cancellation is pending; send cancel_asked (cutoverctl orders cancel --reason ...)"
+		return "no cancellation is pending; request one first with cutoverctl orders cancel"
 	}
 	if reason := s.move(routing.Cancelled); reason != "" {
 		return reason
 	}
 	s.o.Exceptions, s.o.Cancel = nil, nil
-	s.tell("order.cancelled", "order %s is cancelled", s.o.ID)
+	s.tell("order.cancelled", "order %s is canceled", s.o.ID)
 	return ""
 }
 
@@ -145,11 +145,11 @@ func (s *stepping) broken() string {
 	case len(o.Exceptions) > 0:
 		return fmt.Sprintf("%s: %s", o.Exceptions[0].Kind, o.Exceptions[0].Reason)
 	case o.Cancel != nil:
-		return "the order is to be cancelled: " + o.Cancel.Reason
+		return "cancellation of the order was requested: " + o.Cancel.Reason
 	case o.FOC == nil || o.FOC.Version != o.Live.FOC:
-		return fmt.Sprintf("armed on commitment %s, which is not the one in force", o.Live.FOC)
+		return fmt.Sprintf("it was armed for FOC %s, which is no longer current", o.Live.FOC)
 	case o.Live.Purpose == Arrive && o.Validation.State != Validated:
-		return "the account is not validated any more"
+		return "the account is no longer validated"
 	}
 	return ""
 }
@@ -210,6 +210,6 @@ func (s *stepping) activated() {
 		s.tell("order.ported", "order %s: all %d numbers are ported", o.ID, len(o.Numbers))
 	case o.PortingState == routing.Activating:
 		s.must(routing.PartiallyActive)
-		s.page("order.partially_active", "order %s: %d of %d numbers are not activated", o.ID, len(o.Waiting), len(o.Numbers))
+		s.page("order.partially_active", "order %s: %d of %d numbers are not active yet", o.ID, len(o.Waiting), len(o.Numbers))
 	}
 }

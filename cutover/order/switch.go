@@ -30,13 +30,13 @@ func NewSwitch(id ID, numbers Numbers, to routing.RoutingAuthority, customer rou
 func (o *Order) checkSwitch(r report) {
 	needText(r, "note", o.Note)
 	if n := len(o.Numbers); n == 0 || n > MaxNumbers {
-		r.addf("numbers", "make several switches", "%d numbers; a switch has 1 to %d", n, MaxNumbers)
+		r.addf("numbers", "split a longer list into several switches", "got %d numbers, but a switch takes 1 to %d", n, MaxNumbers)
 	}
 	if !slices.IsSorted(o.Numbers) || slices.ContainsFunc(o.Numbers, func(n routing.PublicNumber) bool { return !n.Valid() }) {
-		r.add("numbers", "is not a sorted list of E.164 numbers", "plan the switch again")
+		r.add("numbers", "not a sorted list of E.164 numbers", "plan the switch again")
 	}
 	if o.PortingState != routing.NoPort {
-		r.add("porting_state", "a switch has none", "plan the switch again")
+		r.add("porting_state", "not allowed in a switch", "plan the switch again")
 	}
 	o.Standing.check(r)
 }
@@ -55,9 +55,9 @@ func (p Plan) Schedule(o *Order, at Wall, now time.Time, zones Zones) (Plan, err
 		p.WindowOpen, p.WindowClose = wallAt(now, "UTC", zones), wallAt(now.Add(immediateWindow), "UTC", zones)
 		return p, nil
 	case at.IsZero():
-		return p, &WallError{Problem: "order " + string(o.ID) + " has no FOC date", Remedy: "give the new time with --at"}
+		return p, &WallError{Problem: "order " + string(o.ID) + " has no FOC date", Remedy: "set the new time with --at"}
 	case at.UTC.Before(now):
-		return p, &WallError{Problem: at.String() + " has passed", Remedy: "give a later time with --at"}
+		return p, &WallError{Problem: at.String() + " has passed", Remedy: "choose a later time with --at"}
 	case o.Kind == Switch || p.Mode == Scheduled:
 		p.Mode, p.At = Scheduled, at
 	}

@@ -86,7 +86,7 @@ func (w Wall) clock() (digits time.Time, offset string, err error) {
 	}
 	digits, err = time.Parse(wallForm, text)
 	if err == nil && len(text) != len(wallForm) {
-		err = fmt.Errorf("too fine")
+		err = fmt.Errorf("fractional seconds are not supported")
 	}
 	if err == nil && offset != "" {
 		_, err = time.Parse("-07:00", offset)
@@ -131,7 +131,7 @@ func (w Wall) Resolve(zones Zones) (Wall, error) {
 		return w, err
 	}
 	if w.Zone == "" || w.Zone == "Local" {
-		return w, &WallError{Problem: w.Local + " has no time zone", Remedy: "write the IANA name of the place behind it: America/Chicago, Europe/Berlin, UTC"}
+		return w, &WallError{Problem: w.Local + " has no time zone", Remedy: "add an IANA time zone, such as America/Chicago, Europe/Berlin or UTC"}
 	}
 	w.Local = digits.Format(wallForm) + offset
 	if err := w.abbreviated(digits, offset, zones); err != nil {
@@ -139,23 +139,23 @@ func (w Wall) Resolve(zones Zones) (Wall, error) {
 	}
 	zone, err := zones(w.Zone)
 	if err != nil {
-		return w, &WallError{Problem: "the time zone " + quote(w.Zone) + " is not known here", Remedy: "write an IANA name such as America/Chicago, and see that this machine has tz data"}
+		return w, &WallError{Problem: "the time zone " + quote(w.Zone) + " is unknown", Remedy: "use an IANA name such as America/Chicago, and check that tzdata is installed"}
 	}
 	shown, offsets := around(digits, zone)
 	switch {
 	case offset != "":
 		at, err := time.Parse(offsetForm, w.Local)
 		if err != nil || !slices.ContainsFunc(shown, at.Equal) {
-			return w, &WallError{fmt.Sprintf("%s is not what clocks in %s show", w.Local, w.Zone), "leave the offset away, or write " + spell(orAll(shown, digits, offsets), zone), shown}
+			return w, &WallError{fmt.Sprintf("%s has the wrong UTC offset for %s", w.Local, w.Zone), "omit the offset, or use " + spell(orAll(shown, digits, offsets), zone), shown}
 		}
 		w.UTC = at.UTC()
 	case len(shown) == 1:
 		w.UTC = shown[0].UTC()
 	case len(shown) == 0:
 		both := orAll(shown, digits, offsets)
-		return w, &WallError{fmt.Sprintf("clocks in %s skip %s", w.Zone, w.Local), "it would be " + spell(both, zone) + "; write the one you mean", both}
+		return w, &WallError{fmt.Sprintf("clocks in %s skip %s because of daylight saving time", w.Zone, w.Local), "use " + spell(both, zone), both}
 	default:
-		return w, &WallError{fmt.Sprintf("clocks in %s show %s twice", w.Zone, w.Local), "write " + spell(shown, zone), shown}
+		return w, &WallError{fmt.Sprintf("clocks in %s repeat %s because of daylight saving time", w.Zone, w.Local), "use " + spell(shown, zone), shown}
 	}
 	return w, nil
 }

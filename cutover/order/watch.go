@@ -58,10 +58,10 @@ func (b *ByCarrier) Pace() time.Duration {
 func (p *Plan) checkWatch(r report) {
 	at, auto := r.under("watch"), p.Rollback.Auto
 	if p.Watch.For < 0 || p.Watch.For.Duration() > MostWatch {
-		at.addf("for", "write a time between 1m and 24h", "%s is not how long a side is watched", p.Watch.For)
+		at.addf("for", "use a duration between 1m and 24h", "%s is out of range", p.Watch.For)
 	}
 	if len(p.Watch.TestNumbers) > mostTestNumber {
-		at.addf("test_numbers", "name some that are always answered", "%d are too many; at most %d", len(p.Watch.TestNumbers), mostTestNumber)
+		at.addf("test_numbers", "choose a few that always answer", "%d numbers exceed the limit of %d", len(p.Watch.TestNumbers), mostTestNumber)
 	}
 	p.checkByCarrier(at.under("by_carrier"))
 	if auto == nil {
@@ -70,15 +70,15 @@ func (p *Plan) checkWatch(r report) {
 	at = r.under("rollback.auto")
 	switch {
 	case p.Purpose.To() == routing.AuthorityNone:
-		at.add("", "means nothing for numbers that leave", "remove it: nobody here gets their calls")
+		at.add("", "not allowed for a port-out", "remove it")
 	case len(p.Watch.TestNumbers) == 0:
-		at.add("", "rests on test calls, and there is nobody to call", "write watch: { test_numbers: [ ... ] }")
+		at.add("", "automatic rollback requires test numbers", "set watch.test_numbers")
 	}
 	switch within := auto.Within; {
 	case within < Span(time.Minute) || within.Duration() > p.Watch.Length():
-		at.addf("within", "write a time from 1m on, and no longer than watch.for", "%s is out of range: the new side is watched for %s", within, p.Watch.Length())
+		at.addf("within", "use a duration between 1m and watch.for", "%s is out of range, because the new side is monitored for %s", within, p.Watch.Length())
 	case p.Rollback.Within > 0 && within > p.Rollback.Within:
-		at.addf("within", "write at most as much", "%s is longer than the old side is kept ready, %s", within, p.Rollback.Within)
+		at.addf("within", "shorten it, or increase rollback.within", "%s is longer than rollback.within (%s)", within, p.Rollback.Within)
 	}
 }
 
@@ -88,15 +88,15 @@ func (p *Plan) checkByCarrier(r report) {
 	case by == nil:
 		return
 	case p.Purpose.To() != routing.SpeakOps:
-		r.add("", "means nothing for numbers that leave SpeakOps", "remove it: the network brings their calls to somebody else")
+		r.add("", "only allowed when numbers move to SpeakOps", "remove it")
 	case len(p.Watch.TestNumbers) == 0:
-		r.add("", "there is nobody to call", "write watch: { test_numbers: [ ... ] }")
+		r.add("", "test calls through a carrier require test numbers", "set watch.test_numbers")
 	}
 	if by.Pace() < leastEvery || by.Pace() > p.Watch.Length() {
-		r.addf("every", "write a time from 10s on, and no longer than watch.for", "%s is not how often calls are placed", by.Every)
+		r.addf("every", "use a duration between 10s and watch.for", "%s is out of range", by.Every)
 	}
 	if by.PageAfter < 0 || by.PageAfter.Duration() > p.Watch.Length() {
-		r.addf("page_after", "write a time no longer than watch.for", "%s is out of range: the new side is watched for %s", by.PageAfter, p.Watch.Length())
+		r.addf("page_after", "use a duration no longer than watch.for", "%s is out of range, because the new side is monitored for %s", by.PageAfter, p.Watch.Length())
 	}
 }
 
@@ -104,11 +104,11 @@ func (p *Plan) checkByCarrier(r report) {
 // carrier to call them by.
 func (l *linter) watch() {
 	if l.p.Watch.ByCarrier != nil && !slices.ContainsFunc(l.f.Edges, func(e EdgeFacts) bool { return e.Member && !e.Off && e.TestCarrier != "" }) {
-		l.say("no_test_carrier", "watch.by_carrier", "configure cutover.test_carrier on at least one edge, or remove by_carrier", "the plan wants test calls by a carrier, and no edge has one to place them by")
+		l.say("no_test_carrier", "watch.by_carrier", "configure cutover.test_carrier on at least one edge, or remove by_carrier", "the plan calls for test calls through a carrier, but no edge has a test carrier")
 	}
 	for _, n := range l.p.Watch.TestNumbers {
 		if !l.o.Numbers.Has(n) {
-			l.each(n, "test_number_elsewhere", "watch.test_numbers", "name numbers of this order", "a test number does not flip with this order")
+			l.each(n, "test_number_elsewhere", "watch.test_numbers", "choose test numbers from this order", "a test number is not in the order, so it will not flip")
 		}
 	}
 }

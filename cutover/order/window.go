@@ -81,7 +81,7 @@ func nextOccurrence(clock, name string, now time.Time, zones Zones) (Wall, error
 	w := Wall{Local: today.Format(time.DateOnly) + " " + clock, Zone: name}
 	digits, _, err := w.clock()
 	if err != nil {
-		return Wall{}, &WallError{Problem: quote(clock) + " is not a time of day", Remedy: "write 22:00 or 10pm"}
+		return Wall{}, &WallError{Problem: quote(clock) + " is not a time of day", Remedy: "use a form such as 22:00 or 10pm"}
 	}
 	if digits.Format(wallForm) <= today.Format(wallForm) {
 		digits = digits.AddDate(0, 0, 1)

@@ -25,7 +25,7 @@ func TestParseUpcoming(t *testing.T) {
 		{"22:00 Mars/Base", "", "is not known"},
 		{"25:00", "UTC", "is not a time of day"},
 		{"22", "UTC", "is not a time of day"},
-		{"tonight", "UTC", "is no time"},
+		{"tonight", "UTC", "is not a valid date and time"},
 	} {
 		w, err := ParseUpcoming(c.text, c.zone, eveOfDST, time.LoadLocation)
 		got := w.Local + " " + w.Zone

@@ -139,5 +139,5 @@ func known(w worded, s string) bool {
 // oneOf suggests the words that a file may use, which those of a switch are not.
 func oneOf(w worded) string {
 	ofSwitch := func(word string) bool { return strings.HasPrefix(word, string(Switch)) || word == string(Immediate) }
-	return "write one of " + strings.Join(slices.DeleteFunc(w.words(), ofSwitch), ", ")
+	return "use one of: " + strings.Join(slices.DeleteFunc(w.words(), ofSwitch), ", ")
 }

@@ -50,6 +50,6 @@ func (w Wall) abbreviated(digits time.Time, offset string, zones Zones) error {
 	if len(choices) == 0 {
 		choices = []string{meant.place}
 	}
-	return &WallError{Problem: fmt.Sprintf("%s is no time zone: clocks change in summer, and the letters do not say of which place they are", quote(w.Zone)),
-		Remedy: "write " + strings.Join(choices, " or "), Candidates: at}
+	return &WallError{Problem: fmt.Sprintf("%s is an ambiguous time zone abbreviation", quote(w.Zone)),
+		Remedy: "use " + strings.Join(choices, " or "), Candidates: at}
 }

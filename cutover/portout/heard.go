@@ -51,7 +51,7 @@ func (r Request) Reopen(at Standing, listed time.Time) (next Request, reopened b
 	if at != Wanted || r.Calls || !r.Gone.IsZero() || a == nil || a.Release || a.Told.IsZero() || !listed.After(a.Told) {
 		return r, false
 	}
-	r = r.NotTaken("it returned the refusal to pending")
+	r = r.NotTaken("the carrier set the refused request back to pending")
 	r.Owed = true
 	return r, true
 }

@@ -82,7 +82,7 @@ func TestWhatEachCarrierAccepts(t *testing.T) {
 			}
 		}
 	}
-	if help := Help(); !strings.Contains(help, "not_authorized    the customer has not asked for it (not for bandwidth)") {
+	if help := Help(); !strings.Contains(help, "not_authorized    the customer did not authorize the port (not for bandwidth)") {
 		t.Errorf("%s", help)
 	}
 }
@@ -175,7 +175,7 @@ func TestCheck(t *testing.T) {
 	for want, change := range map[string]func(*Request){
 		"carrier: is missing":     func(r *Request) { r.Carrier = "" },
 		"request: \"a b\"":        func(r *Request) { r.ID = "a b" },
-		"until: is missing":       func(r *Request) { r.Until = order.Wall{} },
+		"until: missing":          func(r *Request) { r.Until = order.Wall{} },
 		"is not after":            func(r *Request) { r.Until.UTC = came },
 		"more than 60 days after": func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
 	} {

@@ -31,17 +31,17 @@ var means = []struct {
 	reason Reason
 	text   string
 }{
-	{AccountMissing, "the request names no account number"},
+	{AccountMissing, "the account number is missing"},
 	{AccountWrong, "the account number is wrong"},
-	{PINMissing, "the request names no PIN"},
+	{PINMissing, "the PIN is missing"},
 	{PINWrong, "the PIN is wrong"},
-	{ZIPMissing, "the request names no postal code"},
+	{ZIPMissing, "the postal code is missing"},
 	{ZIPWrong, "the postal code is wrong"},
-	{NumberUnknown, "a number is not one of this account"},
+	{NumberUnknown, "a number is not on this account"},
 	{TooManyNumbers, "the request has too many numbers"},
 	{NumberInactive, "a number is not in service"},
 	{CustomerWrong, "the customer's name or address does not match"},
-	{NotAuthorized, "the customer has not asked for it"},
+	{NotAuthorized, "the customer did not authorize the port"},
 }
 
 // Text is what is wrong, for people; "" for no reason of this package.

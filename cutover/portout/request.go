@@ -95,10 +95,10 @@ func (r *Request) Check() error {
 	var wrong []error
 	name := func(key, s string, wanted bool) {
 		if wanted && s == "" {
-			wrong = append(wrong, fmt.Errorf("%s: is missing; name it", key))
+			wrong = append(wrong, fmt.Errorf("%s: missing; a value is required", key))
 		}
 		if len(s) > 128 || strings.ContainsFunc(s, func(c rune) bool { return c <= ' ' || c > '~' }) {
-			wrong = append(wrong, fmt.Errorf("%s: %.40q is no name; write up to 128 letters, digits and signs without spaces", key, s))
+			wrong = append(wrong, fmt.Errorf("%s: %.40q is invalid; use up to 128 ASCII characters without spaces", key, s))
 		}
 	}
 	name("carrier", r.Carrier, true)
@@ -106,11 +106,11 @@ func (r *Request) Check() error {
 	name("support_key", r.Key, false)
 	switch until := r.Until.UTC; {
 	case until.IsZero():
-		wrong = append(wrong, fmt.Errorf("until: is missing, and nothing is known of the patience of %s; write until when it waits for an answer, and the zone", r.Carrier))
+		wrong = append(wrong, fmt.Errorf("until: missing; the response deadline of %s is not known, so enter it with its time zone", r.Carrier))
 	case !until.After(r.Received):
-		wrong = append(wrong, fmt.Errorf("until: %s is not after the request, which came %s", r.Until, r.Received.UTC().Format(time.RFC3339)))
+		wrong = append(wrong, fmt.Errorf("until: %s must be after the request was received, at %s", r.Until, r.Received.UTC().Format(time.RFC3339)))
 	case until.Sub(r.Received) > maxSilence:
-		wrong = append(wrong, fmt.Errorf("until: %s is more than 60 days after the request; look at the year", r.Until))
+		wrong = append(wrong, fmt.Errorf("until: %s is more than 60 days after the request; check the year", r.Until))
 	}
 	return errors.Join(wrong...)
 }
@@ -135,7 +135,7 @@ func (r *Request) answered() error {
 	if r.Answer.Release {
 		what = "released"
 	}
-	return fmt.Errorf("%s has %s it already, %s; the other carrier has to ask again", r.Answer.By.Name, what, r.Answer.At.UTC().Format(time.RFC3339))
+	return fmt.Errorf("%s already %s the request at %s; the gaining carrier must send a new one", r.Answer.By.Name, what, r.Answer.At.UTC().Format(time.RFC3339))
 }
 
 // Refuse keeps the numbers: one person may, for it changes nothing, and the time is short.
@@ -144,7 +144,7 @@ func (r Request) Refuse(by order.Person, why Reason, text string, now time.Time)
 		return r, err
 	}
 	if all := r.Accepts(); !slices.Contains(all, string(why)) {
-		return r, fmt.Errorf("%.40q is no reason that %s accepts; write one of %s", string(why), r.Carrier, strings.Join(all, ", "))
+		return r, fmt.Errorf("%.40q is not a reason that %s accepts; use one of: %s", string(why), r.Carrier, strings.Join(all, ", "))
 	}
 	r.Proposed, r.Failed = nil, ""
 	r.Answer = &Answer{Reason: why, Text: text, Word: Word{by, now.UTC()}}
@@ -170,7 +170,7 @@ func (r Request) Release(by order.Person, text string, now time.Time, policy ord
 		r.Proposed, r.ProposedWith = &said, policy.Credential(by.Name)
 		return r, nil
 	case first.By.Role != order.Approver && by.Role != order.Approver:
-		return r, fmt.Errorf("%s and %s may both not approve; ask somebody with the role approver", first.By.Name, by.Name)
+		return r, fmt.Errorf("neither %s nor %s has the approver role; ask an approver to confirm the release", first.By.Name, by.Name)
 	}
 	r.Answer = &Answer{Release: true, Text: text, Word: said}
 	if first != nil {

@@ -53,7 +53,7 @@ func (r *Reader) Activates() bool {
 func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 	a, ok := dialects[r.Kind].(activator)
 	if err := checkID(id); err != nil || !ok {
-		return nil, fmt.Errorf("%s activates no order %.80q by API", r.Carrier, id)
+		return nil, fmt.Errorf("%s cannot activate order %.80q through its API", r.Carrier, id)
 	}
 	there, from, till := at.In(r.Zone), 0, 24
 	first := p.Due.UTC
@@ -61,7 +61,7 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 		first = p.earliest
 	}
 	if due := first.In(r.Zone).Format(time.DateOnly); !p.Due.IsZero() && there.Format(time.DateOnly) < due {
-		return nil, fmt.Errorf("%s activates these numbers on %s at the earliest, and %s is %s there", r.Carrier, due, at.UTC().Format(time.RFC3339), there.Format(time.DateOnly))
+		return nil, fmt.Errorf("%s cannot activate these numbers before %s, and %s falls on %s in its time zone", r.Carrier, due, at.UTC().Format(time.RFC3339), there.Format(time.DateOnly))
 	}
 	if list := p.List(); len(list) > 0 {
 		var known bool
@@ -70,7 +70,7 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 		}
 	}
 	if there.Hour() < from || there.Hour() >= till {
-		return nil, fmt.Errorf("%s activates numbers between %d:00 and %d:00 %s, and %s is %s there", r.Carrier, from, till, r.Zone, at.UTC().Format(time.RFC3339), there.Format("15:04"))
+		return nil, fmt.Errorf("%s activates numbers between %d:00 and %d:00 %s, but %s is %s in that time zone", r.Carrier, from, till, r.Zone, at.UTC().Format(time.RFC3339), there.Format("15:04"))
 	}
 	return a.hold(url.PathEscape(id), p)
 }
@@ -79,7 +79,7 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 func (r *Reader) Activation(id string, p *Port) ([]Request, error) {
 	a, ok := dialects[r.Kind].(activator)
 	if err := checkID(id); err != nil || !ok {
-		return nil, fmt.Errorf("%s activates no order %.80q by API", r.Carrier, id)
+		return nil, fmt.Errorf("%s cannot activate order %.80q through its API", r.Carrier, id)
 	}
 	first, err := a.hold(url.PathEscape(id), p)
 	return append(first, a.activate(r, url.PathEscape(id), p)...), err
@@ -90,7 +90,7 @@ func (r *Reader) Activation(id string, p *Port) ([]Request, error) {
 func (telnyx) hold(id string, p *Port) ([]Request, error) {
 	switch {
 	case !p.Fast:
-		return nil, errors.New("the order is not eligible for FastPort, so Telnyx activates its numbers by its date alone")
+		return nil, errors.New("the order is not eligible for FastPort, so Telnyx activates it only at its FOC time")
 	case p.Waits:
 		return nil, nil
 	}
@@ -202,7 +202,7 @@ func sinchReady(answer []byte, p *Port) error {
 	}
 	for _, n := range p.numbers(func(n *Number) bool { return !n.Active }) {
 		if !available[n] {
-			return fmt.Errorf("%s cannot be activated yet, and the numbers go together; the order needs onDemandActivation and a date that has come", n)
+			return fmt.Errorf("%s cannot be activated yet, and all numbers activate together; the order needs onDemandActivation, and its FOC date must have arrived", n)
 		}
 	}
 	return nil
@@ -210,7 +210,7 @@ func sinchReady(answer []byte, p *Port) error {
 
 func checkID(id string) error {
 	if !idForm.MatchString(id) {
-		return fmt.Errorf("%.80q is no order number of a carrier; write it as the carrier shows it", id)
+		return fmt.Errorf("%.80q is not a valid carrier order ID; enter it as the carrier shows it", id)
 	}
 	return nil
 }

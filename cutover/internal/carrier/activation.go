@@ -97,13 +97,13 @@ func (a *Activation) Says() string {
 	case a.Over != "":
 		return a.Over
 	case !a.Proven.IsZero():
-		return fmt.Sprintf("%s has activated the first number at %s", a.Carrier, a.Proven.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("%s activated the first number at %s", a.Carrier, a.Proven.UTC().Format(time.RFC3339))
 	case a.Trouble != "":
 		return a.Trouble
 	case !a.Asked.IsZero():
-		return fmt.Sprintf("%s was asked to activate the numbers at %s, and has not shown one as active yet", a.Carrier, a.Asked.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("%s was asked to activate the numbers at %s, but has not reported any as active yet", a.Carrier, a.Asked.UTC().Format(time.RFC3339))
 	case !a.Asking.IsZero():
-		return fmt.Sprintf("%s is being asked to activate the numbers since %s", a.Carrier, a.Asking.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("waiting for %s to accept the activation request sent at %s", a.Carrier, a.Asking.UTC().Format(time.RFC3339))
 	}
-	return fmt.Sprintf("%s is asked to activate the numbers at %s", a.Carrier, a.At.UTC().Format(time.RFC3339))
+	return fmt.Sprintf("%s will be asked to activate the numbers at %s", a.Carrier, a.At.UTC().Format(time.RFC3339))
 }

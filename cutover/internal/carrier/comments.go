@@ -40,7 +40,7 @@ func (r *Reader) ReadComments(body []byte) ([]order.Comment, error) {
 	}
 	all, err := c.readComments(r, body)
 	if err != nil {
-		return nil, fmt.Errorf("%s answers what are no comments: %w", r.Carrier, err)
+		return nil, fmt.Errorf("cannot parse the comments from %s: %w", r.Carrier, err)
 	}
 	return all, nil
 }

@@ -95,7 +95,7 @@ func (p *Port) checkRange(f *focRange) {
 		return
 	}
 	if !f.first.day.Equal(f.last.day) {
-		p.Faults = append(p.Faults, Fault{Kind: order.JeopardyOf, Correct: "the order: split it by date",
+		p.Faults = append(p.Faults, Fault{Kind: order.JeopardyOf, Correct: "the order by splitting it by FOC date",
 			Text: fmt.Sprintf("its numbers have different dates, from %s to %s", f.first.day.Format(time.DateOnly), f.last.day.Format(time.DateOnly))})
 	}
 	if len(f.undated) > 0 {

@@ -34,7 +34,7 @@ func Events(p *Port, was State, o order.Order, now time.Time) ([]order.Event, er
 		}
 		all, o = append(all, ev), next
 	}
-	return all, errors.New("the order does not come to rest")
+	return all, errors.New("the order could not be brought in line with the carrier's status")
 }
 
 // comparison is a carrier's order beside ours.
@@ -99,7 +99,7 @@ func (c *comparison) withheld() error {
 	for _, e := range all {
 		reasons = append(reasons, e.Reason)
 	}
-	return fmt.Errorf("%s; other numbers are active, so this stops no cutover", strings.Join(reasons, "; "))
+	return fmt.Errorf("%s; the cutover is not stopped, because other numbers are already active", strings.Join(reasons, "; "))
 }
 
 // says is the carrier's status as the reason of something.
@@ -205,7 +205,7 @@ func (c *comparison) account() order.Event {
 	case c.p.State == Draft && (was.State != order.Failed || !strings.HasPrefix(was.Detail, c.by())), was.State == order.Validated:
 		return nil
 	}
-	if was.State == is.State && (i < 0 || was.Detail == is.Detail) {
+	if was.State == is.State && (i < 0 || sameReason(was.Detail, is.Detail)) {
 		return nil
 	}
 	return is
@@ -268,10 +268,10 @@ func (c *comparison) exceptions() []order.Exception {
 		}
 	}
 	if c.p.State == Exception && len(all) == 0 {
-		add(order.Rejection, "the order is "+c.p.Status+"; ask its port desk what to correct")
+		add(order.Rejection, "the order is "+c.p.Status+"; ask the carrier's porting team what to correct")
 	}
 	if c.was == Confirmed && (c.p.State == Submitted || c.p.State == Checking) && c.o.FOC != nil {
-		add(order.JeopardyOf, "the order is "+c.p.Status+" again, and its date no longer counts")
+		add(order.JeopardyOf, "the order is "+c.p.Status+" again, so its FOC date is no longer valid")
 	}
 	return all
 }
@@ -283,7 +283,7 @@ func (c *comparison) raised() order.Event {
 	for _, e := range c.exceptions() {
 		open := func(was order.Exception) bool {
 			peoples := e.Kind != order.Rejection && !strings.HasPrefix(was.Reason, c.by()) // theirs to lift, so it stays theirs
-			return was.Kind == e.Kind && (was.Reason == e.Reason || peoples)
+			return was.Kind == e.Kind && (sameReason(was.Reason, e.Reason) || peoples)
 		}
 		if !slices.ContainsFunc(c.o.Exceptions, open) {
 			return order.ExceptionRaised{Exception: e}

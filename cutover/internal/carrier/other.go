@@ -42,7 +42,7 @@ func (other) read(r *Reader, p *Port, body []byte) (string, error) {
 	}
 	status := one(r.Fields.Status)
 	if status == "" {
-		return "", fmt.Errorf("there is no %s in it", r.Fields.Status)
+		return "", fmt.Errorf("the response has no %s field", r.Fields.Status)
 	}
 	r.status(p, status)
 	for _, text := range find(answer, r.Fields.Numbers) {
@@ -51,7 +51,7 @@ func (other) read(r *Reader, p *Port, body []byte) (string, error) {
 			return "", err
 		}
 		if p.Numbers = append(p.Numbers, Number{Number: n}); len(p.Numbers) > maxNumbers {
-			return "", errors.New("it has too many numbers")
+			return "", errors.New("the order has too many numbers")
 		}
 	}
 	p.setFOC(p.parseFOC(one(r.Fields.Date), r.Zone))

@@ -54,7 +54,7 @@ func (r *Reader) Checks() bool {
 func (r *Reader) Check(numbers order.Numbers) (Answers, []Request) {
 	all := Answers{}
 	for _, n := range numbers {
-		all[n] = &Portable{Number: n, Why: "the carrier has no answer for it"}
+		all[n] = &Portable{Number: n, Why: "the carrier returned no result for this number"}
 	}
 	c, ok := dialects[r.Kind].(checker)
 	if !ok {
@@ -137,7 +137,7 @@ func (bandwidth) check(r *Reader, numbers order.Numbers, all Answers) []Request 
 	}
 	for _, n := range numbers {
 		if n.TollFree() {
-			all[n].Why = "Bandwidth checks toll-free numbers when they are ordered"
+			all[n].Why = "Bandwidth checks toll-free numbers only after they are ordered"
 		} else if n.CountryCode() == 1 {
 			ask.Numbers = append(ask.Numbers, bandwidthNumber(n, r.TenDigits))
 		}
@@ -201,7 +201,7 @@ func (a Answers) bandwidth(body []byte) error {
 					p.Type = routing.Mobile
 				}
 				if i == 1 {
-					p.Yes, p.Why = false, "Bandwidth takes no numbers over from "+p.Serves
+					p.Yes, p.Why = false, "Bandwidth does not port numbers from "+p.Serves
 				}
 			}
 		}
@@ -272,13 +272,13 @@ func (p *Portable) Brings() []string {
 func (p *Portable) documents() []string {
 	switch p.Type {
 	case routing.TollFree:
-		return []string{"a letter that lets the responsible organisation (RespOrg) change, signed", "the last invoice"}
+		return []string{"a signed RespOrg change LOA", "the latest invoice"}
 	case routing.Mobile:
-		return []string{"the account number", "the transfer PIN, which runs out after some days", "a letter of authorisation, signed"}
+		return []string{"the account number", "the transfer PIN, which expires after a few days", "a signed LOA"}
 	}
-	all := []string{"the last invoice, with name and service address as the losing provider has them", "a letter of authorisation, signed"}
+	all := []string{"the latest invoice, showing the name and service address on the CSR", "a signed LOA"}
 	if p.Account {
-		return append(all, "the account number and its PIN, which the losing provider insists on")
+		return append(all, "the account number and PIN, which the losing provider requires")
 	}
 	return append(all, "the account number, and its PIN if it has one")
 }

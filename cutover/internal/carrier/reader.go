@@ -76,7 +76,7 @@ var idForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$`)
 // Find is where the API has an order, relative to its address.
 func (r *Reader) Find(id string) (string, error) {
 	if !idForm.MatchString(id) {
-		return "", fmt.Errorf("%.80q is no order number of a carrier; write it as the carrier shows it", id)
+		return "", fmt.Errorf("%.80q is not a valid carrier order ID; enter it as the carrier shows it", id)
 	}
 	return dialects[r.Kind].path(r, url.PathEscape(id)), nil
 }
@@ -89,18 +89,18 @@ const maxNumbers = order.MaxNumbers
 func (r *Reader) Read(p *Port, body []byte) (more string, err error) {
 	p.Carrier = r.Carrier
 	if more, err = dialects[r.Kind].read(r, p, body); err != nil {
-		return "", fmt.Errorf("port order %s of %s: %w", p.ID, r.Carrier, err)
+		return "", fmt.Errorf("port order %s at %s: %w", p.ID, r.Carrier, err)
 	}
 	p.noteUnknownFields(r.Kind, body)
 	if len(p.Numbers) > maxNumbers {
-		return "", fmt.Errorf("%s has more than %d numbers in the order", r.Carrier, maxNumbers)
+		return "", fmt.Errorf("%s lists more than %d numbers in the order", r.Carrier, maxNumbers)
 	}
 	if more != "" {
 		return more, nil
 	}
 	p.settle()
 	if len(p.List()) == 0 && p.State != Cancelled {
-		return "", fmt.Errorf("%s has no numbers in the order", r.Carrier)
+		return "", fmt.Errorf("%s lists no numbers in the order", r.Carrier)
 	}
 	return "", nil
 }
@@ -128,7 +128,7 @@ func stateKey(word string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(word), func(c rune) bool { return strings.ContainsRune(" -_\t\r\n", c) }), "_")
 }
 
-var errNumber = errors.New("one of its numbers is no E.164 number")
+var errNumber = errors.New("one of its numbers is not in E.164 format")
 
 // international reads a number with its country code, with or without a plus.
 func international(text string) (routing.PublicNumber, error) {

@@ -35,7 +35,7 @@ type Call struct {
 // tolerance is how old a signed webhook may be, and how far ahead its clock.
 const tolerance = 5 * time.Minute
 
-var errForged = errors.New("a webhook is not signed with the configured key; compare webhook in carriers.accounts with the carrier's portal")
+var errForged = errors.New("the webhook signature does not match the configured key; compare webhook in carriers.accounts with the carrier's portal")
 
 // StaleError is a webhook that the carrier has signed, but not now.
 type StaleError struct{ Age time.Duration } // below zero: it comes from the future
@@ -45,13 +45,13 @@ func (e *StaleError) Error() string {
 	if e.Age < 0 {
 		when = "in " + e.Age.Abs().Round(time.Minute).String()
 	}
-	return "a webhook was signed " + when + " by the clock of this fleet; it is a repeat, or that clock is wrong: cutoverctl store status shows it"
+	return "the webhook is dated " + when + ", so it is a replay or the fleet's clock is wrong; check the time with cutoverctl store status"
 }
 
 // Check refuses a webhook that is not the carrier's, or is stale.
 func (s *Seal) Check(c *Call, now time.Time) error {
 	if s.Key == "" {
-		return errors.New("a webhook came, and none is configured; write webhook: { key: ... } at this carrier in carriers.accounts")
+		return errors.New("received a webhook, but no key is configured; set webhook.key for this carrier in carriers.accounts")
 	}
 	switch s.Kind {
 	case "telnyx":

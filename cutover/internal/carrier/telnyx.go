@@ -26,20 +26,20 @@ func (telnyx) states() map[string]State {
 // telnyxFaults are the types of exceptions that GET /porting_orders/exception_types lists.
 var telnyxFaults = map[string]Fault{
 	"ACCOUNT_NUMBER_MISMATCH":          {Kind: order.Rejection, Account: true, Correct: "the account number"},
-	"AUTH_PERSON_MISMATCH":             {Kind: order.Rejection, Account: true, Correct: "the authorised person"},
+	"AUTH_PERSON_MISMATCH":             {Kind: order.Rejection, Account: true, Correct: "the name of the authorized person"},
 	"BTN_ATN_MISMATCH":                 {Kind: order.Rejection, Account: true, Correct: "the billing telephone number"},
-	"ENTITY_NAME_MISMATCH":             {Kind: order.Rejection, Account: true, Correct: "the name of the company"},
+	"ENTITY_NAME_MISMATCH":             {Kind: order.Rejection, Account: true, Correct: "the business name"},
 	"LOCATION_MISMATCH":                {Kind: order.Rejection, Account: true, Correct: "the service address"},
 	"PHONE_NUMBER_MISMATCH":            {Kind: order.Rejection, Account: true, Correct: "the list of numbers"},
 	"POSTAL_CODE_MISMATCH":             {Kind: order.Rejection, Account: true, Correct: "the postal code"},
 	"PASSCODE_PIN_INVALID":             {Kind: order.Rejection, Account: true, Correct: "the PIN"},
-	"MAIN_BTN_PORTING":                 {Kind: order.Rejection, Correct: "the new billing number of what stays behind"},
-	"PORTING_ORDER_SPLIT_REQUIRED":     {Kind: order.Rejection, Correct: "the order: split it"},
-	"PORT_TYPE_INCORRECT":              {Kind: order.Rejection, Correct: "whether the whole account leaves (scope)"},
+	"MAIN_BTN_PORTING":                 {Kind: order.Rejection, Correct: "the new billing telephone number for the numbers that stay"},
+	"PORTING_ORDER_SPLIT_REQUIRED":     {Kind: order.Rejection, Correct: "the order by splitting it"},
+	"PORT_TYPE_INCORRECT":              {Kind: order.Rejection, Correct: "the port type (full or partial)"},
 	"PHONE_NUMBER_NOT_PORTABLE":        {Kind: order.Rejection},
 	"RATE_CENTER_NOT_PORTABLE":         {Kind: order.Rejection},
-	"PHONE_NUMBER_HAS_SPECIAL_FEATURE": {Kind: order.Rejection, Correct: "the feature, with the losing provider"},
-	"FOC_REJECTED":                     {Kind: order.Rejection, Correct: "the date"},
+	"PHONE_NUMBER_HAS_SPECIAL_FEATURE": {Kind: order.Rejection, Correct: "the special feature with the losing provider"},
+	"FOC_REJECTED":                     {Kind: order.Rejection, Correct: "the requested FOC date"},
 	"OTHER":                            {Kind: order.Rejection},
 	"SV_CONFLICT":                      {Kind: order.ConflictOf},
 	"FOC_EXPIRED":                      {Kind: order.JeopardyOf},
@@ -222,7 +222,7 @@ func (p *Port) addTelnyx(n *telnyxNumber) error {
 	p.numberStatus(n.ActivationStatus, telnyxNumberStates)
 	switch n.ActivationStatus {
 	case "Conflict":
-		p.fault(Fault{Code: n.ActivationStatus, Text: number.String() + " is disputed at the registry", Kind: order.ConflictOf})
+		p.fault(Fault{Code: n.ActivationStatus, Text: number.String() + " is in conflict at the NPAC", Kind: order.ConflictOf})
 	case "Failed":
 		p.fault(Fault{Code: n.ActivationStatus, Text: number.String() + " was not activated", Kind: order.JeopardyOf})
 	}

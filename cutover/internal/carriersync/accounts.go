@@ -62,7 +62,7 @@ type Account struct {
 func openAccount(c AccountConfig) (*Account, error) {
 	kind := cmp.Or(c.Kind, c.Name)
 	if !slices.Contains(carrier.Kinds(), kind) {
-		return nil, fmt.Errorf("the API of %q is not supported; supported are %s", kind, strings.Join(carrier.Kinds(), ", "))
+		return nil, fmt.Errorf("carrier type %q is not supported; use one of: %s", kind, strings.Join(carrier.Kinds(), ", "))
 	}
 	api, zone := carrier.Place(kind)
 	a := fetch.Account{Reader: carrier.Reader{Carrier: c.Name, Kind: kind, Account: c.Account, Zones: time.LoadLocation, Path: c.Path}, URL: cmp.Or(c.URL, api), User: c.User, Password: c.Password, Token: c.Token,
@@ -74,7 +74,7 @@ func openAccount(c AccountConfig) (*Account, error) {
 	a.States = map[string]carrier.State{}
 	for status, state := range c.States {
 		if !slices.Contains(carrier.States, carrier.State(state)) {
-			return nil, fmt.Errorf("%s is not a state of a port order", state)
+			return nil, fmt.Errorf("%s is not a valid port order state", state)
 		}
 		a.States[status] = carrier.State(state)
 	}
@@ -129,7 +129,7 @@ func (a *Accounts) Get(name string) (*Account, error) {
 	case len(all) == 0:
 		return nil, orders.Errorf(UnknownCarrier, "no carrier is configured; add one to carriers.accounts (see cutoverctl manual carriers)")
 	default:
-		return nil, orders.Errorf(UnknownCarrier, "there is no carrier %.60q; the configured carriers are %s", name, strings.Join(slices.Sorted(maps.Keys(all)), ", "))
+		return nil, orders.Errorf(UnknownCarrier, "carrier %.60q not found; configured carriers: %s", name, strings.Join(slices.Sorted(maps.Keys(all)), ", "))
 	}
 }
 

@@ -85,7 +85,7 @@ func (s *Service) checkActivatable(ctx context.Context, st *change.State, at tim
 	case st.Recorded() != order.Armed:
 		err = orders.Errorf(orders.Refused, "cutover %s is not armed; arm it first, so that it can flip when the numbers are activated", id)
 	case plan.Purpose != order.Arrive:
-		err = orders.Errorf(orders.Refused, "cutover %s moves numbers away from the new side, which an activation cannot do; flip it with cutoverctl flip %s", id, id)
+		err = orders.Errorf(orders.Refused, "cutover %s is not a port-in, so there is nothing to activate; to flip it: cutoverctl flip %s", id, id)
 	case plan.Mode != order.OnEvidence || plan.Evidence == nil || !plan.Evidence.Webhook:
 		err = orders.Errorf(orders.Refused, "cutover %s does not flip on its carrier's report; plan it with mode: on_evidence and evidence: { provider_webhook: true }", id)
 	case !link.Exists():
@@ -112,14 +112,14 @@ func (s *Service) flipBlocker(ctx context.Context, st *change.State) (string, er
 		return "", nil
 	}
 	if hold := st.Held(); hold != nil {
-		return fmt.Sprintf("the carrier is not asked to activate cutover %s because %s has held it; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
+		return fmt.Sprintf("activation of cutover %s is waiting because %s put it on hold; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
 	missing := orders.MissingMembers(&st.Status, beats)
 	if err != nil || len(missing) == 0 {
 		return "", err
 	}
-	return fmt.Sprintf("the carrier is not asked to activate cutover %s because edge %s is not responding and no flip can be agreed without it; start it, or if it is permanently stopped: %s",
+	return fmt.Sprintf("activation of cutover %s is waiting because edge %s is not responding, and every edge must acknowledge the flip. Start it, or if it is permanently stopped: %s",
 		st.ID(), missing[0].Edge.Name(), missing[0].Edge.OffCommand()), nil
 }
 
@@ -139,7 +139,7 @@ func (s *Service) AdvanceActivation(ctx context.Context, doc Activation) error {
 	case carrier.Look:
 		_, _, err = a.check(ctx)
 	case carrier.Alarm:
-		err = a.alert(ctx, "activation_silent", v.Carrier+" has shown no number of cutover "+doc.ID+" as active for five minutes; the numbers stay where they are, and it flips when one becomes active: contact the carrier, or cancel")
+		err = a.alert(ctx, "activation_silent", v.Carrier+" has not activated any number of cutover "+doc.ID+" after five minutes. Routing is unchanged, and the cutover flips when a number becomes active. Contact the carrier, or cancel the cutover")
 	case carrier.CallOff:
 		err = a.callOff(ctx)
 	}
@@ -204,7 +204,7 @@ func (a *attempt) alertIfDeclined(ctx context.Context, err error) error {
 	if !errors.As(err, &declined) {
 		return err
 	}
-	problem := declined.Error() + ": the numbers of cutover " + a.doc.ID + " stay where they are; it flips if they are activated anyway"
+	problem := declined.Error() + ". Routing for cutover " + a.doc.ID + " is unchanged; it still flips if the numbers are activated later"
 	if !a.doc.Value.Tried.IsZero() {
 		problem = declined.Error() + "; an earlier request for the numbers of cutover " + a.doc.ID + " got no response, so they may still be activated: contact the carrier. The cutover flips if they are"
 	}
@@ -285,11 +285,11 @@ func (a *attempt) check(ctx context.Context) (*Account, *carrier.Port, error) {
 // callOff ends the activation of a cutover that will not flip.
 func (a *attempt) callOff(ctx context.Context) error {
 	v := &a.doc.Value
-	switch v.Over = "called off: the cutover is not going to flip"; {
+	switch v.Over = "activation stopped: the cutover will not flip"; {
 	case !v.Asked.IsZero() || !v.Tried.IsZero() || !v.Asking.IsZero():
-		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", which is no longer going to flip: check with the carrier whether they will be activated")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", which will no longer flip; check with the carrier whether they will still be activated")
 	case v.Waits:
-		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", which is not going to flip: in its portal, set order "+v.ID+" back to activation on its FOC date, or cancel it")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", which will not flip; in its portal, set order "+v.ID+" back to activation on its FOC date, or cancel it")
 	}
 	return a.save(ctx, "", "", nil)
 }

@@ -36,7 +36,7 @@ type OpenOrder struct {
 // OpenOrders lists the open orders of an account.
 func (s *Service) OpenOrders(ctx context.Context, name string, account *Account) (open []OpenOrder, err error) {
 	if !account.ListsOrders() {
-		return nil, orders.Errorf(orders.Invalid, "%s has no order list; import its orders one at a time", name)
+		return nil, orders.Errorf(orders.Invalid, "%s has no API for listing orders; import them one at a time", name)
 	}
 	listed, err := account.Orders(ctx)
 	if err != nil {

@@ -42,7 +42,7 @@ type Import struct {
 func (s *Service) Fetch(ctx context.Context, who string, in ImportRequest) (_ *Import, err error) {
 	name, id, _ := strings.Cut(in.From, ":")
 	if id == "" {
-		return nil, orders.Errorf(orders.Invalid, "%.80q does not name a carrier's order; write telnyx:ORDER", in.From)
+		return nil, orders.Errorf(orders.Invalid, "%.80q is not a carrier order reference; use CARRIER:ORDER, such as telnyx:ORDER", in.From)
 	}
 	im := &Import{request: in, fetched: s.now()}
 	if im.account, err = s.cfg.Accounts.Get(name); err != nil {
@@ -69,7 +69,7 @@ func (s *Service) Fetch(ctx context.Context, who string, in ImportRequest) (_ *I
 	case in.TakeNumbers:
 		err = s.takeNumbers(im)
 	case !im.link.Exists() && !slices.Equal(im.order.Value.Order.Numbers, im.port.List()):
-		err = orders.Errorf(orders.Refused, "order %s has different numbers than %s; import those with --take-numbers, or omit the order name", id, in.From)
+		err = orders.Errorf(orders.Refused, "order %s has different numbers than %s; add --take-numbers to use the carrier's, or omit --order", id, in.From)
 	}
 	return im, err
 }
@@ -81,11 +81,11 @@ func (s *Service) orderID(ctx context.Context, in *ImportRequest, port *carrier.
 	for _, l := range links {
 		switch same := l.Value.Carrier == port.Carrier && l.Value.ID == port.ID; {
 		case same && in.Order != "" && in.Order != l.ID:
-			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete it first, or omit the order name", l.ID, in.From)
+			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete it first, or omit --order", l.ID, in.From)
 		case same:
 			id = l.ID
 		case l.ID == in.Order:
-			return "", orders.Errorf(orders.Refused, "order %s is linked to %s:%s; choose another name", l.ID, l.Value.Carrier, l.Value.ID)
+			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s:%s; choose a different --order", l.ID, l.Value.Carrier, l.Value.ID)
 		}
 	}
 	return cmp.Or(id, carrier.OrderName(port.Carrier, port.ID)), err
@@ -111,7 +111,7 @@ func (s *Service) newOrder(im *Import) error {
 	}
 	o.PortingState = orders.CommonState(s.cfg.Table, o.Numbers)
 	im.order.Value = orders.OrderData{Order: o}
-	const missing = "neither the number records nor %s provide the %s of this order; give %s"
+	const missing = "neither the number records nor %s provide the %s of this order; set it with %s"
 	switch {
 	case o.LosingProvider == "":
 		return orders.Errorf(orders.Invalid, missing, im.port.Carrier, "losing_provider", "--losing")
@@ -231,7 +231,7 @@ func (s *Service) takeNumbers(im *Import) (err error) {
 		return nil
 	}
 	if orders.Closed(&v.Order) || !v.Order.Activated.IsZero() {
-		return orders.Errorf(orders.Refused, "order %s is %s and keeps its numbers as evidence; import the rest from %s as a separate order", v.Order.ID, v.Order.PortingState, im.port.Carrier)
+		return orders.Errorf(orders.Refused, "order %s is %s, so its numbers cannot be changed; import the rest from %s as a separate order", v.Order.ID, v.Order.PortingState, im.port.Carrier)
 	}
 	next := v.Order
 	if next.Numbers = im.port.List(); im.port.Partial {

@@ -51,7 +51,7 @@ func (s *Service) Webhooks() http.Handler {
 			if challenge != "" {
 				w.Header().Set("WWW-Authenticate", challenge)
 			}
-			http.Error(w, "not signed by this carrier, or too old", http.StatusUnauthorized)
+			http.Error(w, "invalid or expired signature", http.StatusUnauthorized)
 			return
 		}
 		if q := account.PortOutQuestion(body, account.Seal.Key); q != nil {

@@ -150,12 +150,12 @@ func (st *State) Expires(a order.Approval) time.Time {
 // Void returns why an approval is no longer valid, or "". The console recognizes a used approval by
 // the first words.
 func (st *State) Void(a order.Approval) string {
-	used, what := st.OrderDoc.Value.Armed[st.ID()], "arming"
+	used, what := st.OrderDoc.Value.Armed[st.ID()], "arm command"
 	if a.Action == order.RollbackAction {
 		used, what = st.OrderDoc.Value.RolledBack[st.ID()], "rollback"
 	}
 	if !used.IsZero() && !a.At.After(used) {
-		return fmt.Sprintf("it was used by %s; an approval is good for one %s", used.Format(time.RFC3339), what)
+		return fmt.Sprintf("it was used by the %s at %s, and each approval works only once", what, used.Format(time.RFC3339))
 	}
 	a.Expires = st.Expires(a)
 	return a.Void(st.covered(a), st.Status.Now)
@@ -169,7 +169,7 @@ func (st *State) checkApproved(p *order.Proposal, by order.Person, approvals []o
 			continue
 		}
 		if why := st.Void(a); why != "" {
-			err = &order.Disapproved{Action: p.Action, Reason: fmt.Sprintf("the approval of %s is void: %s", a.By.Name, why)}
+			err = &order.Disapproved{Action: p.Action, Reason: fmt.Sprintf("the approval by %s is no longer valid: %s", a.By.Name, why)}
 		} else {
 			err = order.MayAct(st.covered(a), by, []order.Approval{a}, st.Status.Now, policy)
 		}
@@ -221,7 +221,7 @@ func (s *Service) SinceApproval(ctx context.Context, st *State, p *order.Proposa
 	now := st.summarize(p)
 	compare := func(what, is, was string) {
 		if is != was {
-			differences = append(differences, what+" "+is+", and was "+was)
+			differences = append(differences, what+" "+is+" instead of "+was)
 		}
 	}
 	compare("it flips at", now.When, old.When)
@@ -236,7 +236,7 @@ func (s *Service) SinceApproval(ctx context.Context, st *State, p *order.Proposa
 	case now.Numbers != old.Numbers:
 		differences = append(differences, "some of the numbers are different")
 	case differences == nil:
-		differences = []string{"numbers, time and carriers are unchanged; documents, warnings, other parts of the plan or the fleet's revision changed"}
+		differences = []string{"the numbers, time and carriers are unchanged; documents, warnings, other plan settings or the fleet's state changed"}
 	}
 	return differences, old.By, nil
 }

@@ -88,7 +88,7 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 		return blockers, nil // lint has checked the fleet
 	case order.RollbackAction:
 		if st.Recorded() != order.Flipped {
-			add(fmt.Errorf("cutover %s is flipping right now, and not every clock has passed the flip; try again in a second", plan.ID))
+			add(fmt.Errorf("cutover %s is flipping right now; try again in a second", plan.ID))
 		}
 		add(st.checkApproved(p, by, review.Approvals, s.Rules().Policy))
 	case Hold:
@@ -102,14 +102,14 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 		}
 	}
 	if !st.Status.Recovered || st.Status.Committed == nil {
-		return append(blockers, "Redis is not recovered or has no chain; see cutoverctl store"), nil
+		return append(blockers, "Redis is not initialized or is still recovering; check: cutoverctl store status"), nil
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range orders.MissingMembers(&st.Status, beats) {
-		add(fmt.Errorf("edge %s is missing, last heartbeat at %s; start it, or if it is permanently stopped: %s", m.Edge, m.Last.UTC().Format(time.RFC3339), m.Edge.OffCommand()))
+		add(fmt.Errorf("edge %s has not responded since %s. Start it, or if it is permanently stopped: %s", m.Edge, m.Last.UTC().Format(time.RFC3339), m.Edge.OffCommand()))
 	}
 	return blockers, nil
 }
@@ -133,7 +133,7 @@ func (st *State) Describe(p *order.Proposal) []string {
 		}
 		lines = append(lines, Caveats(p.Plan)...)
 	case Cancel:
-		add("the flip that lies ahead does not happen")
+		add("the upcoming flip is canceled")
 	case Hold:
 		add("it stays armed, and does not flip until it is resumed or the carrier activates the port")
 	case order.RollbackAction:

@@ -52,7 +52,7 @@ func (st *State) resumeTime() time.Time {
 func (st *State) CheckHold() error {
 	switch {
 	case st.Held() != nil:
-		return fmt.Errorf("cutover %s is already held by %s", st.ID(), st.Held().By)
+		return fmt.Errorf("cutover %s was already put on hold by %s", st.ID(), st.Held().By)
 	case st.Activated():
 		return fmt.Errorf("the carrier has activated order %s, so the old provider may no longer answer; let it flip, or cancel it", st.Order().ID)
 	case st.Imminent():
@@ -65,7 +65,7 @@ func (st *State) CheckHold() error {
 func (st *State) CheckResume() error {
 	switch {
 	case st.Held() == nil:
-		return fmt.Errorf("cutover %s is not held", st.ID())
+		return fmt.Errorf("cutover %s is not on hold", st.ID())
 	case st.earliest().After(st.Plan().WindowClose.UTC):
 		return fmt.Errorf("the window of cutover %s closed at %s; set a new time: cutoverctl reschedule %[1]s --at TIME", st.ID(), st.Plan().WindowClose)
 	}

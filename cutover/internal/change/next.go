@@ -35,7 +35,7 @@ var requirements = map[order.Action]string{
 	Resume:               "only a held cutover can be resumed",
 	Cancel:               "there is no upcoming flip to cancel",
 	order.RollbackAction: "only a flipped cutover can be rolled back",
-	Delete:               "only a cutover that is not live and never moved a number can be deleted",
+	Delete:               "only an inactive cutover that never moved a number can be deleted",
 }
 
 // progress holds the facts that decide the next steps for a cutover.
@@ -109,24 +109,24 @@ func (p *progress) steps() (steps []Step) {
 		case p.secondPerson && p.requested && p.rehearsed && !p.armApproved:
 			add(true, "a second person's approval arms it", "approve %s", p.cutover)
 		case p.secondPerson && !p.rehearsed:
-			add(true, "lint, rehearse, and let a second person's approval arm it", "request %s", p.cutover)
+			add(true, "lint, rehearse, and request the approval that arms it", "request %s", p.cutover)
 			add(true, "see what blocks arming", "lint %s", p.cutover)
-			add(true, "an approval needs a rehearsal", "rehearse %s", p.cutover)
+			add(true, "rehearse it before it can be approved", "rehearse %s", p.cutover)
 		case p.secondPerson && !p.armApproved:
 			add(true, "have a second person approve it", "approve %s", p.cutover)
 		default:
-			add(true, "it then flips as planned", "arm %s", p.cutover)
+			add(true, "arm it so that it flips as planned", "arm %s", p.cutover)
 		}
 		add(p.phase != order.RolledBack, "if it was planned by mistake", `cutovers delete %s --reason "planned by mistake"`, p.cutover)
-		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "reverse the port itself and leave the numbers where they are", `orders snapback %s --reason "rolled back for good"`, p.order)
+		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "reverse the port itself and leave the numbers where they are", `orders snapback %s --reason "rolled back permanently"`, p.order)
 	case order.Arming:
-		add(true, "the edges are deciding", "status %s", p.cutover)
+		add(true, "see which edges have not confirmed yet", "status %s", p.cutover)
 	case order.Armed:
 		add(p.held, "put the flip back on the schedule", "resume %s", p.cutover)
 		add(!p.beforeWindow, "flip now", "flip %s", p.cutover)
-		add(true, "flip at another time in its window, here the latest", "move %s --at %s", p.cutover, p.windowClose.UTC().Format(time.RFC3339))
+		add(true, "flip at another time in its window (the latest is shown)", "move %s --at %s", p.cutover, p.windowClose.UTC().Format(time.RFC3339))
 		add(!p.held, "postpone the flip and keep the approval", "hold %s", p.cutover)
-		add(true, "do not flip", "cancel %s", p.cutover)
+		add(true, "cancel the flip", "cancel %s", p.cutover)
 		approveRollback()
 	case order.Cancelling:
 		add(true, "retry the cancellation", "cancel %s", p.cutover)
@@ -140,7 +140,7 @@ func (p *progress) steps() (steps []Step) {
 		add(p.purpose == order.Arrive && (p.state == routing.Activating || p.state == routing.PartiallyActive),
 			"once the port is active; the cutover then settles automatically", "orders activated %s", p.order)
 	case Settled:
-		add(true, "it is complete; a new plan moves the numbers again", "plan FILE")
+		add(true, "it is complete; to move the numbers again, create a new plan", "plan FILE")
 	}
 	return steps
 }

@@ -107,7 +107,7 @@ func (s *Service) decide(ctx context.Context, st *State, q orders.Request, known
 	case aborted && prepared != nil && prepared.ID == q.Revision:
 		return Undecided, "", nil // a failover can lose the abort until this edge has journaled it
 	case aborted:
-		return Failed, cmp.Or(why, "the revision was aborted; see the journal"), nil
+		return Failed, cmp.Or(why, "the change was aborted; for details: cutoverctl journal"), nil
 	case q.Action == Cancel && st.staysPut() && !st.HasPending():
 		return Accepted, "", nil // by its own revision or by another
 	case slices.Contains(status.Passed, q.Revision):
@@ -117,7 +117,7 @@ func (s *Service) decide(ctx context.Context, st *State, q orders.Request, known
 		return Undecided, "", nil
 	default: // Status remembers only the latest revisions
 		if committed, err := s.journalHasCommit(ctx, q); err != nil || !committed {
-			return Failed, "it was requested but never proposed", err
+			return Failed, "the change was requested but never sent to the edges", err
 		}
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)

@@ -132,7 +132,7 @@ func (w *Settler) dropTimelines(ctx context.Context, ids []cutover.ID) error {
 		return err
 	}
 	if err != nil {
-		return fmt.Errorf("the records of %v are written, but the timeline could not be dropped: %w", ids, err)
+		return fmt.Errorf("the number records of %v were updated, but the cutovers could not be removed from the schedule: %w", ids, err)
 	}
 	return nil
 }

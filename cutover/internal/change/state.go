@@ -134,7 +134,7 @@ func (st *State) Proposal(action order.Action, at string) (order.Proposal, error
 		p.Turns = []routing.Turn{turn}
 		return p, err
 	default:
-		return p, orders.Errorf(orders.Invalid, "%.40q is not an action", action)
+		return p, orders.Errorf(orders.Invalid, "%.40q is not a valid action", action)
 	}
 	return p, nil
 }

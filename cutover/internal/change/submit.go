@@ -59,7 +59,7 @@ func (s *Service) Submit(ctx context.Context, b Batch) (r Result, err error) {
 	}
 	if !Unconfirmed(cause) {
 		for _, c := range b.Changes { // the sweeper records what this does not
-			s.log.Failure("outcome of a change is not recorded yet", s.await(ctx, c.State.ID(), b.Revision, failureOf(b.Revision, cause)), "cutover", c.State.ID())
+			s.log.Failure("cannot record the outcome of a change yet", s.await(ctx, c.State.ID(), b.Revision, failureOf(b.Revision, cause)), "cutover", c.State.ID())
 		}
 	}
 	return r, err
@@ -154,7 +154,7 @@ func (s *Service) await(ctx context.Context, id cutover.ID, revision cutover.Rev
 		return err != nil || !hasRequest(st.requests(), revision)
 	})
 	if !closed {
-		return errors.New("not every edge has confirmed that it journaled the revision")
+		return errors.New("not every edge has confirmed that it saved the change")
 	}
 	return err
 }

@@ -35,7 +35,7 @@ func (w *Sweeper) Worker() docstore.Worker {
 			err := w.Sweep(ctx, pass)
 			if time.Since(tidied) >= tidyInterval {
 				tidied = time.Now()
-				w.Service.log.Failure("cannot tidy the number index", w.Tidy(ctx))
+				w.Service.log.Failure("cannot clean up the number index", w.Tidy(ctx))
 			}
 			pass.At(w.Service.now().Add(tidyInterval - time.Since(tidied)))
 			return err

@@ -84,7 +84,7 @@ func (s *Service) spend(ctx context.Context, src *Source, limit share) error {
 			return err
 		}
 		if deadline, ok := ctx.Deadline(); ok && time.Until(deadline) < wait+src.Timeout {
-			return errors.New("its rate does not allow another lookup in this request; try again")
+			return errors.New("the source's rate limit was reached; try again")
 		}
 		if err = s.usage.put(ctx, src.Name, &u, revision); docstore.IsConflict(err) {
 			continue

@@ -81,7 +81,7 @@ func parseDate(text string) time.Time {
 // parseRedirect parses the final response to an INVITE for n and the URI of its Contact (RFC 4694).
 func parseRedirect(n routing.PublicNumber, code int, contact string) (Answer, error) {
 	if code < 300 || code > 302 {
-		return Answer{}, fmt.Errorf("SIP %d instead of a redirect", code)
+		return Answer{}, fmt.Errorf("got SIP %d instead of a redirect", code)
 	}
 	_, rest, _ := strings.Cut(contact, ":")
 	user, host, _ := strings.Cut(rest, "@")

@@ -193,7 +193,7 @@ func (s *Service) resolve(ctx context.Context, set *setup, record *routing.Numbe
 		return err
 	}
 	if pages == maxDailyPages {
-		text += ". More numbers that move today are only written to the journal"
+		text += ". Further numbers that move today are logged in the journal without an alert"
 	}
 	note := ledger.Note{Kind: alertKind, Who: author,
 		Detail: docstore.Detail(docstore.Fields{"text": text, "page": pages <= maxDailyPages, "public_number": n, "from": old.Owner, "to": t.Owner})}

@@ -70,7 +70,7 @@ func (e *Evidence) Count(ctx context.Context, who, id string, signal order.Signa
 			return note, err
 		}
 		if signal.Seen && !awaitsFlip(st) {
-			verdict = order.Verdict{Why: "no flip is waiting for it"}
+			verdict = order.Verdict{Why: "no cutover is waiting for this evidence"}
 			return note, docstore.ErrUnchanged
 		}
 		doc.Value.Tally, verdict = doc.Value.Add(st.Plan(), st.Order().Numbers, signal)
@@ -161,7 +161,7 @@ func (e *Evidence) Check(ctx context.Context, pass *docstore.Pass) error {
 	var errs []error
 	for _, st := range missed {
 		id, closed := string(st.ID()), st.Plan().WindowClose.UTC
-		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window of cutover "+id+" closed without a flip; flip it in another window, or cancel it")
+		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window of cutover "+id+" closed without a flip; reschedule or cancel it")
 		if errs = append(errs, err); err == nil {
 			paged[st.ID()] = closed
 		}

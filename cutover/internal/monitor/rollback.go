@@ -114,9 +114,9 @@ func (w *watched) forbids(r *AutoRollback, approvals []order.Approval, secondPer
 	case !approved:
 		return "the plan was edited after it was armed, so its rollback rule is not approved"
 	case r.State != "":
-		return "the rule already ran at " + r.At.UTC().Format(time.RFC3339) + ", and acts once per cutover"
+		return "automatic rollback already ran at " + r.At.UTC().Format(time.RFC3339) + ", and runs only once per cutover"
 	case w.Status.Now.Sub(w.flip) > within.Duration():
-		return fmt.Sprintf("the flip was longer ago than rollback.auto.within, %s", within)
+		return fmt.Sprintf("more than %s (rollback.auto.within) has passed since the flip", within)
 	}
 	return ""
 }
@@ -139,12 +139,12 @@ func (j *Judge) probeOldSide(ctx context.Context, w *watched) (problem string) {
 		problem = ""
 		missing := w.awaitReports(ctx, j.cfg.Fleet, 3*time.Second, func(e *watch.Edge) bool {
 			if !e.Came[n].Before(began) {
-				problem = fmt.Sprintf("edge %s received a call to %s while the old side was being tested: the network may have brought it back", e.Name.Name(), n)
+				problem = fmt.Sprintf("edge %s received a call to %s while the old side was being tested, so the test call may have looped back", e.Name.Name(), n)
 			}
 			return e.At.After(ended)
 		})
 		if problem == "" && len(missing) > 0 {
-			problem = fmt.Sprintf("edges %v did not report whether the network brought the old side's test call back", missing)
+			problem = fmt.Sprintf("edges %v did not report whether the test call to the old side looped back", missing)
 		}
 		if problem == "" {
 			return ""
@@ -234,10 +234,10 @@ func (j *Judge) continueRollback(ctx context.Context, doc docstore.Doc[Watch]) e
 // finishRollback records the end of a rollback. failure is empty if it succeeded.
 func (j *Judge) finishRollback(ctx context.Context, st *change.State, doc docstore.Doc[Watch], failure string) error {
 	r := &doc.Value.Rollback
-	kind, text := "auto_rollback_done", fmt.Sprintf("the numbers of cutover %s are back at %s", st.ID(), st.Plan().Purpose.From())
+	kind, text := "auto_rollback_done", fmt.Sprintf("the numbers of cutover %s are routed to %s again", st.ID(), st.Plan().Purpose.From())
 	if r.State, r.Blocked = RollbackDone, failure; failure != "" {
 		r.State, kind = RollbackFailed, "auto_rollback_failed"
-		text = fmt.Sprintf("the automatic rollback of cutover %s failed: %s; check where its numbers are and how the new side is doing, and decide whether to roll back", st.ID(), failure)
+		text = fmt.Sprintf("the automatic rollback of cutover %s failed: %s; check the routing of its numbers and the health of the new side, then decide whether to roll back", st.ID(), failure)
 	}
 	_, err := j.record(ctx, st, doc, kind, docstore.Fields{"page": failure != ""}, text)
 	return docstore.IgnoreConflict(err)

@@ -99,9 +99,9 @@ func TestWhatForbidsAnAutomaticRollback(t *testing.T) {
 		{name: "nobody has approved it", pairs: true, want: "edited after it was armed"},
 		{name: "another plan was approved", given: []order.Approval{other}, pairs: true, want: "edited after it was armed"},
 		{name: "approved after the arming", given: []order.Approval{late}, pairs: true, want: "edited after it was armed"},
-		{name: "too long ago", after: 31 * time.Minute, want: "longer ago"},
-		{name: "it has acted", is: AutoRollback{State: RollbackDone, At: now}, want: "acts once"},
-		{name: "it has failed", is: AutoRollback{State: RollbackFailed, At: now}, want: "acts once"},
+		{name: "too long ago", after: 31 * time.Minute, want: "has passed since the flip"},
+		{name: "it has acted", is: AutoRollback{State: RollbackDone, At: now}, want: "runs only once"},
+		{name: "it has failed", is: AutoRollback{State: RollbackFailed, At: now}, want: "runs only once"},
 	} {
 		w := &watched{State: d, flip: now.Add(-c.after)}
 		if why := w.forbids(&c.is, c.given, c.pairs); (why == "") != (c.want == "") || !strings.Contains(why, c.want) {

@@ -125,7 +125,7 @@ func (l alertLog) add(subject string, now time.Time) (next *alertLog, overflowed
 
 // explainUnplanned returns the order that contains n, if any, and advice for the operator.
 func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all []orders.Order, plans []orders.Plan) (order.ID, string) {
-	intro := fmt.Sprintf("calls to %s come from %s as if it had been ported here", n, strings.Join(networks, " and "))
+	intro := fmt.Sprintf("calls to %s are arriving from %s as if it had been ported here", n, strings.Join(networks, " and "))
 	const ask = "; ask the provider whether the port is done, and if it is, "
 	similar, canceled := "", order.ID("")
 	for i := range all {
@@ -150,7 +150,7 @@ func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all
 	case canceled != "":
 		return canceled, fmt.Sprintf("%s, and order %s was canceled; ask the provider whether the port was done anyway, and if it was, plan it again: cutoverctl plan FILE", intro, canceled)
 	case !known:
-		return "", intro + ", and are refused because it has no record" + similar + "; ask the provider why it sends them, and if the number is yours, import it: sipedge numbers import FILE"
+		return "", intro + ", and are rejected because it has no number record" + similar + "; ask the provider why it sends them, and if the number is yours, import it: sipedge numbers import FILE"
 	}
 	return "", intro + ", and it is in no order" + similar + "; ask the provider whether it was ported, and if it was, plan a cutover: cutoverctl plan FILE"
 }

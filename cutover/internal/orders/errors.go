@@ -44,5 +44,5 @@ func HasCode(err error, code Code) bool {
 }
 
 func errUnknownOrder(id string) error {
-	return Errorf(UnknownOrder, "there is no order %.80s; list them with cutoverctl orders", id)
+	return Errorf(UnknownOrder, "order %.80s not found; to list orders: cutoverctl orders", id)
 }

@@ -92,7 +92,7 @@ func (r *Records) Import(ctx context.Context, who string, file order.File, opts 
 	if !opts.CreateRecords {
 		missing = nil
 	} else if len(missing) > 0 && (o.Kind != order.PortIn || o.Live != nil || Closed(o)) {
-		return im, Errorf(Refused, "cannot create number records for order %s: only an open port-in without a live cutover can", o.ID)
+		return im, Errorf(Refused, "cannot create number records for order %s: it must be an open port-in without an active cutover", o.ID)
 	}
 	projected := &projection{r.table, &im.Order.Value, missing}
 	if len(missing) > 0 && o.PortingState == routing.NoPort { // it starts where its new records do

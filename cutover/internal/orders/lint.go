@@ -138,7 +138,7 @@ func edgeFacts(b *runner.Beat) order.EdgeFacts {
 		e.Table = b.At.Add(-b.TableAge)
 	}
 	if !b.Serving {
-		e.NotReady = cmp.Or(b.Why, "it is not serving calls")
+		e.NotReady = cmp.Or(b.Why, "the edge is not serving calls")
 	}
 	if len(b.Routes) > 0 {
 		e.Health = map[routing.RouteID]order.RouteHealth{}

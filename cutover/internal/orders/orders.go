@@ -86,7 +86,7 @@ func (s *Service) GetCutover(ctx context.Context, id string) (o Order, p Plan, e
 		return o, p, err
 	}
 	if !p.Exists() {
-		return o, p, Errorf(UnknownCutover, "there is no cutover %.80s; list them with cutoverctl cutovers", id)
+		return o, p, Errorf(UnknownCutover, "cutover %.80s not found; to list cutovers: cutoverctl cutovers", id)
 	}
 	o, err = s.Get(ctx, string(p.Value.Plan.Order))
 	return o, p, err

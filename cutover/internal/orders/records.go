@@ -63,7 +63,7 @@ func (r *Records) RequireWriter(ctx context.Context) error {
 	if err != nil || slices.ContainsFunc(beats, func(b runner.Beat) bool { return b.Writer && r.now().Sub(b.At) < runner.Missing }) {
 		return err
 	}
-	return Errorf(NoWriter, "order events change porting_state, but no edge of this fleet may write number records; configure redis.writer on one of them")
+	return Errorf(NoWriter, "cannot update porting_state because no edge can write number records; configure redis.writer on at least one edge")
 }
 
 // Wait waits up to timeout until an order owes its records nothing, so that the operator's next
@@ -119,7 +119,7 @@ func (r *Records) Create(ctx context.Context, o *order.Order) error {
 	return r.create(ctx, rows)
 }
 
-var errNoWriter = Errorf(NoWriter, "this edge may not write number records; use one that has redis.writer")
+var errNoWriter = Errorf(NoWriter, "this edge cannot write number records; use an edge that has redis.writer configured")
 
 // rows validates new records, and that this edge can write them.
 func (r *Records) rows(records []routing.Number) (rows []feed.Row, err error) {
@@ -197,7 +197,7 @@ func (r *Records) writeOwed(ctx context.Context, o Order, shared func(routing.Pu
 	var note ledger.Note
 	if len(refused) > 0 {
 		note = ledger.Note{Kind: "states_not_written", Who: docstore.System, Order: o.ID, Detail: docstore.Detail(docstore.Fields{"numbers": len(refused), "first": refused[0].Error()})}
-		r.log.Warn("number records rejected their porting_state", "order", o.ID, "numbers", len(refused), "first", refused[0])
+		r.log.Warn("cannot write porting_state to some number records", "order", o.ID, "numbers", len(refused), "first", refused[0])
 	}
 	_, err := r.orders.Update(ctx, o.ID, func(o *Order) (ledger.Note, error) {
 		if len(o.Value.Owed) < len(owed) || !slices.EqualFunc(o.Value.Owed[:len(owed)], owed, slices.Equal) {

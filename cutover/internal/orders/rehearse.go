@@ -92,7 +92,7 @@ func (r *Rehearser) Rehearse(ctx context.Context, who string, o *order.Order, p 
 		return Rehearsal{}, err
 	}
 	if status.Committed == nil || !status.Recovered {
-		return Rehearsal{}, Errorf(NoChain, "the fleet has no usable chain of revisions; see cutoverctl store")
+		return Rehearsal{}, Errorf(NoChain, "Redis is not initialized or is still recovering; check: cutoverctl store status")
 	}
 	lint, err := r.cfg.Lint(ctx, o, p)
 	if err != nil {
@@ -229,7 +229,7 @@ func (r *Rehearser) simulate(ctx context.Context, inv *invitation, stage *order.
 		for _, g := range route.Gateways {
 			probe := order.Probe{Route: route.ID, Gateway: g.ID, Alive: w.Health == nil || w.Health(g.Index)}
 			if !probe.Alive {
-				probe.Detail = "does not answer"
+				probe.Detail = "not responding"
 			}
 			stage.Probes = append(stage.Probes, probe)
 		}
@@ -243,7 +243,7 @@ func (r *Rehearser) simulate(ctx context.Context, inv *invitation, stage *order.
 
 func (r *Rehearser) placeTestCalls(ctx context.Context, o *order.Order, p *order.Plan, stage *order.Stage) {
 	if r.cfg.TestCall == nil {
-		stage.Uncalled = "this build places no test calls; place one to each side manually"
+		stage.Uncalled = "this build cannot place test calls; place one to each side manually"
 		return
 	}
 	for _, side := range []routing.RoutingAuthority{p.Purpose.From(), p.Purpose.To()} {

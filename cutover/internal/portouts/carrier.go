@@ -119,12 +119,12 @@ func (s *Service) create(ctx context.Context, name, kind string, reported *carri
 		return err
 	}
 	// It makes no valid order, for example with numbers of two countries, but it needs an answer.
-	which := "numbers that it does not list"
+	which := "unspecified numbers"
 	if len(reported.Numbers) > 0 {
 		which = fmt.Sprintf("%d numbers, such as %s", len(reported.Numbers), reported.Numbers[0])
 	}
 	return errors.Join(err, s.journal.AlertOrder(ctx, id, "port_out/"+id, "port_out_unanswered",
-		fmt.Sprintf("another carrier has asked %s for %s, and no order can be created for them; answer request %s (%s) at %s", name, which, reported.ID, reported.Key, name)))
+		fmt.Sprintf("another carrier has asked %s to port out %s, but an order could not be created; answer request %s (%s) directly with %s", name, which, reported.ID, reported.Key, name)))
 }
 
 // update stores the reported state of a request, and raises an alert if numbers leave without a
@@ -203,7 +203,7 @@ func (s *Service) AnswerQuestion(ctx context.Context, name, kind string, q *carr
 	ctx, cancel := context.WithTimeout(ctx, questionTimeout)
 	defer cancel()
 	id, err := s.enterQuestion(ctx, name, kind, q)
-	s.log.Failure("cannot enter port-out request", err, "carrier", name)
+	s.log.Failure("cannot record port-out request", err, "carrier", name)
 	defer s.waiting.Add(-1)
 	for open := s.waiting.Add(1) <= MaxWaiting && err == nil; open; open = docstore.Sleep(ctx, questionPoll) {
 		doc, err := s.requests.Get(ctx, id)

@@ -109,7 +109,7 @@ func (s *Service) Enter(ctx context.Context, who, id string, in Entry) (err erro
 	switch old := &doc.Value; {
 	case !doc.Exists():
 	case old.ID != r.ID && !delivered(old):
-		return orders.Errorf(orders.Refused, "order %s already has a request to which %s has no answer yet; enter this one under a separate order", id, old.Carrier)
+		return orders.Errorf(orders.Refused, "order %s already has a port-out request whose answer has not reached %s; use a separate order for this one", id, old.Carrier)
 	case old.ID == r.ID && (r.ID != "" || !delivered(old)): // without an ID, anything after an answer is a new request
 		r = merge(old, r, in.Received != nil || in.Until != "")
 	}
@@ -164,7 +164,7 @@ func (s *Service) ensureOrder(ctx context.Context, who, id string, in *Entry) er
 	case doc.Exists() && len(in.Numbers) == 0:
 		return nil
 	case len(in.Numbers) == 0:
-		return orders.Errorf(orders.Invalid, "numbers: missing; order %.80s does not exist yet, so list the numbers that the other carrier wants", id)
+		return orders.Errorf(orders.Invalid, "numbers: missing; order %.80s does not exist yet, so list the numbers that the gaining carrier requested", id)
 	}
 	numbers, err := orders.ParseNumbers(in.Numbers)
 	if err != nil {
@@ -201,7 +201,7 @@ func (s *Service) answer(ctx context.Context, who, id string, manual bool, step 
 	}
 	doc, err := s.requests.Update(ctx, id, func(doc *Request) (note ledger.Note, err error) {
 		if !doc.Exists() {
-			return note, orders.Errorf(UnknownRequest, "order %.80s has no port-out request; enter one with cutoverctl orders port-out %.80s --carrier NAME", id, id)
+			return note, orders.Errorf(UnknownRequest, "order %.80s has no port-out request; to record one: cutoverctl orders port-out %.80s --carrier NAME", id, id)
 		}
 		r, err := step(doc.Value)
 		switch {
@@ -210,7 +210,7 @@ func (s *Service) answer(ctx context.Context, who, id string, manual bool, step 
 		case r.Answer != nil && manual:
 			r = r.Told(s.now(), true)
 		case r.Answer != nil && !s.canDeliver(&r):
-			return note, orders.Errorf(Unreachable, "this fleet has no access to the API of %s: answer request %s in its portal or by phone before %s, then repeat this command with --told",
+			return note, orders.Errorf(Unreachable, "no API access to %s is configured: answer request %s in its portal or by phone before %s, then repeat this command with --told",
 				r.Carrier, cmp.Or(r.ID, r.Key, id), r.Until)
 		}
 		kind, fields := "port_out_proposed", docstore.Fields{"carrier": r.Carrier, "request": r.ID}

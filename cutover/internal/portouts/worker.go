@@ -85,30 +85,30 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	a := r.Answer
 	switch byCarrier := a != nil && a.By.Name == r.Carrier; {
 	case !r.Gone.IsZero():
-		return fmt.Sprintf("%s reports that the numbers of order %s are with the other carrier; plan a cutover with purpose: port_out for them", r.Carrier, id)
+		return fmt.Sprintf("%s reports that the numbers of order %s have ported out; plan a cutover with purpose: port_out for them", r.Carrier, id)
 	case byCarrier && a.Release:
-		return fmt.Sprintf("%s is releasing the numbers of order %s, although no operator released them; if that is wrong, call its port desk immediately (%s)", r.Carrier, id, cmp.Or(r.Key, r.ID))
+		return fmt.Sprintf("%s is releasing the numbers of order %s, although no operator released them; if that is wrong, call its porting team immediately (%s)", r.Carrier, id, cmp.Or(r.Key, r.ID))
 	case byCarrier:
 		return fmt.Sprintf("refused or withdrawn at %s: the numbers stay", r.Carrier)
 	}
-	intro := fmt.Sprintf("another carrier has asked %s for the numbers of order %s", r.Carrier, id)
+	intro := fmt.Sprintf("another carrier has asked %s to port out the numbers of order %s", r.Carrier, id)
 	if r.Failed != "" {
 		intro += fmt.Sprintf("; %s rejected the last answer (%s)", r.Carrier, r.Failed)
 	}
 	switch r.StateAt(now) {
 	case portout.Telling:
 		if r.Calls && now.Before(r.Until.UTC) {
-			return fmt.Sprintf("%s receives the answer of %s with its next query, which it repeats every few minutes until %s", r.Carrier, a.By.Name, r.Until)
+			return fmt.Sprintf("%s will receive the answer from %s with its next query; it queries every few minutes until %s", r.Carrier, a.By.Name, r.Until)
 		}
-		return fmt.Sprintf("%s has not received the answer of %s yet, and waits until %s; delivery is being retried, or you can answer the carrier directly", r.Carrier, a.By.Name, r.Until)
+		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s; delivery is being retried, or you can answer the carrier directly", r.Carrier, a.By.Name, r.Until)
 	case portout.Refused:
 		return fmt.Sprintf("refused by %s: %s", a.By.Name, a.Reason.Text())
 	case portout.Released:
 		return fmt.Sprintf("released by %s: the numbers port out on the FOC date", a.By.Name)
 	case portout.Lapsed:
-		return fmt.Sprintf("%s, and it was not answered by %s: they port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
+		return fmt.Sprintf("%s, and the deadline passed at %s. They will port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
 	case portout.Proposed:
-		return fmt.Sprintf("%s, and %s wants to release them; a second person confirms with cutoverctl orders release %s. Without an answer they are released at %s", intro, r.Proposed.By.Name, id, r.Until)
+		return fmt.Sprintf("%s, and %s wants to release them. A second person must confirm with cutoverctl orders release %s. Without an answer, they are released at %s", intro, r.Proposed.By.Name, id, r.Until)
 	}
-	return fmt.Sprintf("%s; without an answer they are released at %s: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
+	return fmt.Sprintf("%s. Without an answer, they are released at %s: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
 }

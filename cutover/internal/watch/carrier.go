@@ -74,11 +74,11 @@ func Returned(p *Placed, came []Arrival, others bool) (is Result, says string) {
 	case !answered && !p.reached():
 		return Uncarried, p.Wrong
 	case others:
-		return Unclear, "a call of another caller came meanwhile; does the carrier show the caller that it is told?"
+		return Unclear, "a call with a different caller ID arrived at the same time; check that the carrier passes the caller ID through"
 	case answered:
-		return Elsewhere, "it was answered, and came to no edge"
+		return Elsewhere, "it was answered without reaching an edge"
 	}
-	return Elsewhere, "it came to no edge: " + p.Wrong
+	return Elsewhere, "it did not reach an edge: " + p.Wrong
 }
 
 // reached says whether a call without an answer reached somebody, or a network that knows nobody
@@ -97,17 +97,17 @@ func arrived(p *Placed, a *Arrival) (Result, string) {
 	answered := !a.Answered.IsZero()
 	switch {
 	case answered != !p.Answered.IsZero(), answered && p.Answered.Sub(a.Answered).Abs() > together:
-		return Unclear, "a call of the same caller came to " + a.Edge + " that may be somebody else's"
+		return Unclear, "a call with the same caller ID reached " + a.Edge + ", but may not have been the test call"
 	case a.Detour != "":
-		return Elsewhere, "it came to " + a.Edge + " " + a.Detour
+		return Elsewhere, "it reached " + a.Edge + " " + a.Detour
 	case !answered:
-		return Failed, fmt.Sprintf("it came to %s and was not answered: %s", a.Edge, cmp.Or(a.Outcome, p.Wrong))
+		return Failed, fmt.Sprintf("it reached %s but was not answered: %s", a.Edge, cmp.Or(a.Outcome, p.Wrong))
 	case a.Side != routing.SpeakOps:
-		return Failed, fmt.Sprintf("it came to %s, and %s had to answer", a.Edge, a.Side)
+		return Failed, fmt.Sprintf("it reached %s but was answered by %s", a.Edge, a.Side)
 	case p.Wrong != "":
-		return Failed, fmt.Sprintf("it came to %s: %s", a.Edge, p.Wrong)
+		return Failed, fmt.Sprintf("it reached %s: %s", a.Edge, p.Wrong)
 	case a.Unheard:
-		return Failed, fmt.Sprintf("it came to %s, and one end was not heard", a.Edge)
+		return Failed, fmt.Sprintf("it reached %s but had one-way audio", a.Edge)
 	}
 	return Here, ""
 }
@@ -210,9 +210,9 @@ func (o *outside) carriers() string { return strings.Join(o.by, " and ") }
 // notEverywhere says that the port has not reached the carrier's network, and that this is not
 // the new side's fault where it answers.
 func (o *outside) notEverywhere(placed, failed int) string {
-	text := fmt.Sprintf("the port has not happened everywhere: %d of the last %d test calls by %s did not come here (%s)", o.elsewhere, o.tried, o.carriers(), o.says)
+	text := fmt.Sprintf("the port has not reached every network: %d of the last %d test calls through %s did not arrive directly (%s)", o.elsewhere, o.tried, o.carriers(), o.says)
 	if straight := placed - o.here; straight > failed {
-		text += fmt.Sprintf("; straight to the new side %d of %d were answered", straight-failed, straight)
+		text += fmt.Sprintf("; %d of %d direct test calls to the new side were answered", straight-failed, straight)
 	}
 	return text
 }

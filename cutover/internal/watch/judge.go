@@ -125,13 +125,13 @@ func Judge(s *Situation) Verdict {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
 	case len(broken) > 0 && !undecided:
-		v.Finding, v.Says = OneEdge, fmt.Sprintf("look at %s: test calls to the new side fail from there only (%s)", failing(v.Edges), strings.Join(broken, "; "))
+		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail only from there (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
-		v.Finding, v.Says = Worse, "calls go wrong more often than on the old side: "+compared(&v)
+		v.Finding, v.Says = Worse, "calls fail more often than on the old side: "+compared(&v)
 	case run.alarming(s.Now):
 		v.Finding, v.Says = Worse, "a caller keeps redialing and cannot get through: "+run.String()
 	case by.fails >= mostFailed:
-		v.Finding, v.Says = Worse, fmt.Sprintf("test calls from outside fail on the new side: %d of the last %d by %s came here and did not get through (%s)", by.fails, by.tried, by.carriers(), by.says)
+		v.Finding, v.Says = Worse, fmt.Sprintf("external test calls fail on the new side: %d of the last %d through %s reached an edge but did not complete (%s)", by.fails, by.tried, by.carriers(), by.says)
 	case by.elsewhere >= mostAstray && len(broken) == 0 && !undecided && v.Evidence < suspected:
 		v.Finding, v.Says = NotEverywhere, by.notEverywhere(placed, failedTests(v.Edges))
 		v.Late = s.PageAfter > 0 && s.Now.Sub(s.Flip) >= s.PageAfter
@@ -141,11 +141,11 @@ func Judge(s *Situation) Verdict {
 		v.Finding, v.Says = Works, "the new side works: "+wellSince(&v, placed)
 	case placed >= fewest || calls >= fewest:
 		v.Finding, v.Unsure = TooFew, true
-		if v.Says = "calls went wrong lately, which may be chance: " + compared(&v); v.Evidence < suspected {
-			v.Says = fmt.Sprintf("test calls went wrong lately, which may be chance: %d of %d", failedTests(v.Edges), placed)
+		if v.Says = "some recent calls failed, possibly by chance: " + compared(&v); v.Evidence < suspected {
+			v.Says = fmt.Sprintf("some recent test calls failed, possibly by chance: %d of %d", failedTests(v.Edges), placed)
 		}
 	default:
-		v.Finding, v.Says = TooFew, fmt.Sprintf("too few calls to say how the new side does: %d so far", placed+calls)
+		v.Finding, v.Says = TooFew, fmt.Sprintf("too few calls to assess the new side: %d so far", placed+calls)
 	}
 	return v
 }
@@ -189,19 +189,19 @@ func failing(edges []Edge) string {
 // wellSince tells of customers' calls where there are any, and else of test calls. The share
 // from before the flip is of use only beside calls that went wrong.
 func wellSince(v *Verdict, placed int) string {
-	failed, customers := failedTests(v.Edges), "no customer's call has ended yet"
+	failed, customers := failedTests(v.Edges), "no customer call has ended yet"
 	if v.After.Busy > 0 {
 		customers = fmt.Sprintf("none of %d customer calls was answered", v.After.Busy)
 	}
 	switch calls := v.After.well() + v.After.poor(); {
 	case calls == 0 && failed == 0:
-		return fmt.Sprintf("all %d test calls went well, and %s", placed, customers)
+		return fmt.Sprintf("all %d test calls succeeded, and %s", placed, customers)
 	case calls == 0:
-		return fmt.Sprintf("%d of %d test calls went well, and %s", placed-failed, placed, customers)
+		return fmt.Sprintf("%d of %d test calls succeeded, and %s", placed-failed, placed, customers)
 	case v.After.poor() == 0:
-		return fmt.Sprintf("none of %d calls went wrong since the flip", calls)
+		return fmt.Sprintf("none of %d calls failed since the flip", calls)
 	}
-	return "no more calls go wrong than before, " + compared(v)
+	return "calls fail no more often than before, " + compared(v)
 }
 
 func failedTests(edges []Edge) (n int) {

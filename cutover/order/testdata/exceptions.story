@@ -13,37 +13,37 @@ exception_raised {"exception":{"kind":"conflict","reason":"disputed","side":"los
 	porting_state=armed foc=v1 open=jeopardy open=conflict c-1=cancelling
 	page order.conflict: order o-1: conflict: disputed
 arm_started {"cutover":"c-1","revision":"r2","purpose":"port_in","foc":"v1"} ->
-	refused: order o-1: arm_started: cutover c-1 is cancelling; move or cancel it
+	refused: cannot arm order o-1: cutover c-1 is already cancelling; move or cancel it
 cancel_failed {"reason":"edge e2 is missing"} ->
 	porting_state=armed foc=v1 open=jeopardy open=conflict c-1=cancelling
-	page cutover.cancel_failed: cutover c-1 is still going to flip: edge e2 is missing
+	page cutover.cancel_failed: cutover c-1 could not be canceled and will still flip: edge e2 is missing
 cutover_cancelled {"revision":"r2","cancels":"r1"} ->
 	porting_state=conflict foc=v1 open=jeopardy open=conflict
 	write armed -> foc_confirmed -> conflict
-	tell cutover.cancelled: cutover c-1 is cancelled
+	tell cutover.cancelled: cutover c-1 is canceled
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: order o-1: arm_started: state conflict is not one to arm a port_in in; what is: foc_confirmed
+	refused: cannot arm order o-1: the order is in state conflict, but arming a port_in requires foc_confirmed; once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
-	refused: order o-1: exception_cleared: before 2026-03-02T21:00:00Z only the losing provider lifts a conflict; send side: losing when it did
+	refused: cannot clear an exception of order o-1: until 2026-03-02T21:00:00Z, only the losing provider can clear a conflict; if it did, add --side losing
 now 2026-03-02T21:00:00Z
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
 	porting_state=jeopardy foc=v1 open=jeopardy
 	write conflict -> foc_confirmed -> jeopardy
-	tell order.cleared: order o-1: conflict is lifted: sorted out; it needs to be armed again
+	tell order.cleared: order o-1: conflict cleared: sorted out; arm the cutover again
 exception_cleared {"kind":"conflict","side":"gaining","reason":"again"} ->
-	refused: order o-1: exception_cleared: no conflict is open
+	refused: cannot clear an exception of order o-1: the order has no open conflict
 exception_cleared {"kind":"jeopardy","reason":"facility ready"} ->
 	porting_state=foc_confirmed foc=v1
 	write jeopardy -> foc_confirmed
-	tell order.cleared: order o-1: jeopardy is lifted: facility ready; it needs to be armed again
+	tell order.cleared: order o-1: jeopardy cleared: facility ready; arm the cutover again
 exception_raised {"exception":{"kind":"rejected","reason":"wrong PIN"}} ->
 	porting_state=rejected open=rejected
 	write foc_confirmed -> rejected
 	page order.rejected: order o-1: rejected: wrong PIN
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: order o-1: arm_started: state rejected is not one to arm a port_in in; what is: foc_confirmed
+	refused: cannot arm order o-1: the order is in state rejected, but arming a port_in requires foc_confirmed; correct the order and resubmit it: cutoverctl orders submit o-1
 exception_cleared {"kind":"rejected","reason":"right PIN"} ->
-	refused: order o-1: exception_cleared: a rejection is answered by a supplement: advance the order to submitted, or roc_submitted
+	refused: cannot clear an exception of order o-1: a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit
 advanced {"to":"submitted"} ->
 	porting_state=submitted
 	write rejected -> submitted

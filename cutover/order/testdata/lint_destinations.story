@@ -3,8 +3,8 @@ route legacy-main target=shadow_did
 record +12025550100 legacy_destination=+12025550177
 record +12025550101 legacy_destination=+19005550100
 lint ->
-	error destination_refused at legacy-main: legacy_destination is a premium-rate number and is not allowed by the route's destinations.allow; add its prefix there (1: +12025550101); correct the record, or the route's destinations.allow
-	warning destination_missing at legacy-main: legacy_destination is missing, so the shadow_did route dials the public number; after the port, that call comes back to this edge (1: +12025550102); set it with cutoverctl numbers set NUMBER legacy_destination=..., or acknowledge this if the gateway translates the number
+	error destination_refused (legacy-main): legacy_destination is a premium-rate number and is not allowed by the route's destinations.allow; add its prefix there (1: +12025550101). Correct the number record, or the route's destinations.allow
+	warning destination_missing (legacy-main): The record has no legacy_destination, so the shadow_did route dials the public number, which loops back to the edge after the port (1: +12025550102). Accept this warning if the gateway translates the number, or set it: cutoverctl numbers set NUMBER legacy_destination=DESTINATION
 # Destinations make a pstn_same_tn route safe, but only on edges that know them.
 route legacy-main target=pstn_same_tn
 record +12025550101 legacy_destination=+12025550178
@@ -13,4 +13,4 @@ lint ->
 	nothing
 edge e1 old
 lint ->
-	error edge_too_old at e1~1: its release ignores legacy_destination and speakops_destination, so it would dial the public number; upgrade it before arming
+	error edge_too_old (e1~1): The edge's release ignores legacy_destination and speakops_destination, so it would dial the public number. Upgrade the edge before arming

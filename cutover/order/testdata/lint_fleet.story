@@ -4,24 +4,24 @@ lint ->
 	nothing
 edge e1 joined=9s
 lint ->
-	error edge_missing at e1~1: last heard of 9s ago, at 2026-03-02T14:59:51Z; bring it back, or declare it off once it is really stopped
+	error edge_missing (e1~1): No heartbeat for 9s, since 2026-03-02T14:59:51Z. Start the edge, or if it is permanently stopped: cutoverctl edges declare-off e1~1 --reason "permanently stopped"
 edge e1 heartbeat=9s error=10s
 edge e2 error=600ms table=20m
 edge e3 notready=clock_resumed table=never
 store unrecovered pending=r9 replicas=0
 lint ->
-	error store_unrecovered at store: the store is not recovered and accepts no revision; see cutoverctl store for the member it waits for
-	error edge_missing at e1~1: last heard of 9s ago, at 2026-03-02T14:59:51Z; bring it back, or declare it off once it is really stopped
-	error edge_not_ready at e3~1: clock_resumed; put right what it says
-	error edge_clock_wide at e2~1: its clock may be wrong by 600ms, and 250ms is allowed; look at its clock samples and the way to the store
-	error edge_table_old at e2~1: its table was last complete 20m0s ago; look at its way to the store
-	error edge_table_old at e3~1: its table has not been complete since it started; wait until it has loaded its numbers, or look at its way to the store
-	error guard_small at guard: guard is 1s, and the clocks alone need 20s; put the clocks right, or raise guard by a revision
-	warning revision_pending at r9: revision r9 has no outcome yet; wait for its outcome, or abort it
-	warning no_replica at store: Redis has no replica; attach one, or list no_replica in cutover.accepted_warnings
+	error store_unrecovered (store): Redis is recovering, so cutovers cannot be changed. See which edge it is waiting for: cutoverctl store status
+	error edge_missing (e1~1): No heartbeat for 9s, since 2026-03-02T14:59:51Z. Start the edge, or if it is permanently stopped: cutoverctl edges declare-off e1~1 --reason "permanently stopped"
+	error edge_not_ready (e3~1): clock_resumed. Fix that problem, then check the edge: cutoverctl edges
+	error edge_clock_wide (e2~1): The edge's clock error is 600ms, above the limit of 250ms. Check NTP on its host and its latency to Redis
+	error edge_table_old (e2~1): The edge's number records were last in sync 20m0s ago. Check its connection to Redis
+	error edge_table_old (e3~1): The edge has not finished loading number records since it started. Wait for it to finish, or check its connection to Redis
+	error guard_small (guard): The fleet's guard time is 1s, but the current clock error requires at least 20s. Synchronize the clocks and check the latency to Redis: cutoverctl edges
+	warning revision_pending (r9): An earlier change (r9) is still pending. Wait for it to finish, or see which edge it is waiting for: cutoverctl store status
+	warning no_replica (store): Redis has no replica. Add one, or list no_replica in cutover.accepted_warnings
 edge all off
 store replicas=1
 lint ->
-	error store_unrecovered at store: the store is not recovered and accepts no revision; see cutoverctl store for the member it waits for
-	error no_edges at fleet: no edge is a member of the fleet; start an edge, and have it join
-	warning revision_pending at r9: revision r9 has no outcome yet; wait for its outcome, or abort it
+	error store_unrecovered (store): Redis is recovering, so cutovers cannot be changed. See which edge it is waiting for: cutoverctl store status
+	error no_edges (fleet): No edge has joined the fleet. Start an edge and wait until it is ready
+	warning revision_pending (r9): An earlier change (r9) is still pending. Wait for it to finish, or see which edge it is waiting for: cutoverctl store status

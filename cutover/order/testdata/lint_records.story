@@ -6,14 +6,14 @@ in cutover c-9 +12025550101
 in cutover c-1 +12025550102
 in order o-9 +12025550102
 lint ->
-	error number_unknown: the store has no record of it (1: +12025550100); import it, or look for a typing mistake
-	error number_type_differs at mobile: its record says number_type mobile, and the order local (1: +12025550101); correct the record, or make another order for it
-	error number_in_cutover at c-9: already in live cutover c-9 (1: +12025550101); settle or cancel that cutover first
-	error number_in_order at o-9: already in order o-9 (1: +12025550102); take it out of one of the two
-	error authority_contradicts at speakops: its record says routing_authority speakops, and the first step begins with legacy (1: +12025550101); settle what moved it, or plan from where it is
-	error state_contradicts at settled: its record says porting_state settled, and the order foc_confirmed (1: +12025550101); wait until the state is written, or find out which other order moves it
-	error customer_missing: it comes to speakops and no customer_assignment says for whom (1: +12025550102); assign it before calls arrive
-	error customer_differs at ajax: its record belongs to customer ajax, and the order to acme (1: +12025550101); look whose number it is: this is how a wrong number gets ported
-	warning losing_provider_differs at south: its record names south, and the order takes it from north (1: +12025550101); ask who really serves it; a request to the wrong provider is rejected
-	warning carriers_mixed: the numbers lie with bell, verizon; expect the order to be split, each part with a commitment of its own
-	warning override_in_window at force_legacy: force_legacy by cyd until 2026-03-03T17:00:00Z ("test") rules it during the window (1: +12025550102); lift it, or let it end before the window
+	error number_unknown: No number record (1: +12025550100). Check for a typo, or create the record by planning again with --create-records
+	error number_type_differs (mobile): The record has number_type mobile, but the order has local (1: +12025550101). Correct the record, or move the number to a separate order
+	error number_in_cutover (c-9): Already in active cutover c-9 (1: +12025550101). Cancel that cutover, or wait until it settles
+	error number_in_order (o-9): Already in order o-9 (1: +12025550102). Remove the number from one of the two orders
+	error authority_contradicts (speakops): The record has routing_authority speakops, but the cutover starts from legacy (1: +12025550101). Correct the record, or wait for the cutover that moved the number to settle
+	error state_contradicts (settled): The record has porting_state settled, but the order has foc_confirmed (1: +12025550101). Wait for the record to update, or check for another order: cutoverctl history NUMBER
+	error customer_missing: The number is not assigned to a customer (1: +12025550102). Assign one: cutoverctl numbers set NUMBER customer_assignment=CUSTOMER
+	error customer_differs (ajax): The number is assigned to customer ajax, but the order is for acme (1: +12025550101). Verify who owns it, so that the wrong number is not ported
+	warning losing_provider_differs (south): The record lists provider south, but the order's losing provider is north (1: +12025550101). Confirm the current provider, because an LSR sent to the wrong one is rejected
+	warning carriers_mixed: The numbers have different underlying carriers: bell, verizon. Expect the order to be split, with one FOC date per carrier
+	warning override_in_window (force_legacy): The override force_legacy, set by cyd until 2026-03-03T17:00:00Z ("test"), takes precedence during the window (1: +12025550102). Let it expire before the window opens, or end it: cutoverctl override end NUMBER

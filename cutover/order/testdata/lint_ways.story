@@ -2,23 +2,23 @@
 edge e2 legacy=0/2
 edge e3 speakops=0/1 legacy=1/2
 lint ->
-	error no_healthy_gateway at e2~1, route legacy-main: none of 2 gateways towards legacy answers; bring a gateway back before arming; for one that takes calls but answers no OPTIONS, its route says probe: { method: none }
-	error no_healthy_gateway at e3~1, route speakops-main: none of 1 gateways towards speakops answers; bring a gateway back before arming; for one that takes calls but answers no OPTIONS, its route says probe: { method: none }
-	warning gateway_dark at e3~1, route legacy-main: 1 of 2 gateways towards legacy answer; look whether the others can carry everything
+	error no_healthy_gateway (e2~1, route legacy-main): No gateway is responding (0 of 2 on the legacy side). Restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS
+	error no_healthy_gateway (e3~1, route speakops-main): No gateway is responding (0 of 1 on the speakops side). Restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS
+	warning gateway_dark (e3~1, route legacy-main): Only 1 of 2 gateways on the legacy side are responding. Check that the remaining gateways can carry the full load: cutoverctl gateways
 edge all legacy=2/2 speakops=1/1
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route, or plan without a way back
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route, or plan without a rollback
 plan rollback=null
 lint ->
-	warning no_way_back at legacy-main: pstn_same_tn cannot be used from activating on: there is no rollback and no fallback; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route
-	warning no_rollback_plan at rollback: nobody has said what must be seen to go back, and who decides; write rollback: { when, by, within }
+	warning no_way_back (legacy-main): A pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
+	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
 plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
-	error legacy_target_unsafe at legacy-main: the plan counts on the old side after the flip, and pstn_same_tn would bring its calls back to us; give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or a direct_sip legacy route, or plan without a way back
-	warning no_rollback_plan at rollback: nobody has said what must be seen to go back, and who decides; write rollback: { when, by, within }
-	warning no_rescue_route at legacy-main: the plan counts on a rescue that this route does not allow; allow the rescue on the route, or do not count on it
-	warning no_rescue_route at speakops-main: the plan counts on a rescue that this route does not allow; allow the rescue on the route, or do not count on it
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route, or plan without a rollback
+	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
+	warning no_rescue_route (legacy-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan
+	warning no_rescue_route (speakops-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan
 route legacy-main target=direct_sip rescue
 plan rescue={"early_disconnect":true}
 plan rollback={"when":"calls fail","by":"bo","within":"4h"}
@@ -26,7 +26,7 @@ lint ->
 	nothing
 plan watch={"test_numbers":["+12025550100"],"by_carrier":{"page_after":"30m"}}
 lint ->
-	warning no_test_carrier at watch.by_carrier: the plan wants test calls by a carrier, and no edge has one to place them by; configure cutover.test_carrier on at least one edge, or remove by_carrier
+	warning no_test_carrier (watch.by_carrier): The plan calls for test calls through a carrier, but no edge has a test carrier. Configure cutover.test_carrier on at least one edge, or remove by_carrier
 edge e2 carrier=acme
 lint ->
 	nothing
@@ -34,12 +34,12 @@ record +12025550100 legacy_route=elsewhere
 record +12025550101 legacy_route=speakops-main
 edge e1 legacy=none
 lint ->
-	error route_missing at elsewhere: there is no such route for legacy (1: +12025550100); configure it, or correct the number records
-	error route_missing at e1~1, route legacy-main: this edge has no such route for legacy; configure the route there too
-	error route_missing at speakops-main: the route belongs to speakops, and records name it for legacy (1: +12025550101); correct the number records
+	error route_missing (elsewhere): The legacy route is not configured (1: +12025550100). Configure the route, or correct the number records
+	error route_missing (e1~1, route legacy-main): The legacy route is not configured on this edge. Add the route to this edge's configuration
+	error route_missing (speakops-main): The route belongs to speakops, but the number records use it for legacy (1: +12025550101). Correct the number records
 plan watch={"test_numbers":["+12025550100","+12025559999"]}
 lint ->
-	error route_missing at elsewhere: there is no such route for legacy (1: +12025550100); configure it, or correct the number records
-	error route_missing at e1~1, route legacy-main: this edge has no such route for legacy; configure the route there too
-	error route_missing at speakops-main: the route belongs to speakops, and records name it for legacy (1: +12025550101); correct the number records
-	error test_number_elsewhere at watch.test_numbers: a test number does not flip with this order (1: +12025559999); name numbers of this order
+	error route_missing (elsewhere): The legacy route is not configured (1: +12025550100). Configure the route, or correct the number records
+	error route_missing (e1~1, route legacy-main): The legacy route is not configured on this edge. Add the route to this edge's configuration
+	error route_missing (speakops-main): The route belongs to speakops, but the number records use it for legacy (1: +12025550101). Correct the number records
+	error test_number_elsewhere (watch.test_numbers): A test number is not in the order, so it will not flip (1: +12025559999). Choose test numbers from this order

@@ -22,13 +22,13 @@ advanced {"to":"roc_submitted"} ->
 	tell order.roc_submitted: order o-1 is roc_submitted
 foc_received {"foc":{"version":"v1","due":"2026-03-03T11:00 America/Chicago"}} ->
 	porting_state=roc_submitted foc=v1
-	tell order.foc: order o-1: commitment v1 for 2026-03-03 11:00 America/Chicago (17:00Z)
+	tell order.foc: order o-1: FOC v1 received for 2026-03-03 11:00 America/Chicago (17:00Z)
 advanced {"to":"released"} ->
 	porting_state=released foc=v1
 	write roc_submitted -> released
 	tell order.released: order o-1 is released
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_in","foc":"v1"} ->
-	refused: order o-1: arm_started: state released is not one to arm a port_in in; what is: cpr_scheduled
+	refused: cannot arm order o-1: the order is in state released, but arming a port_in requires cpr_scheduled; once the routing record is scheduled, record it: cutoverctl orders advance o-1 cpr_scheduled
 advanced {"to":"cpr_scheduled"} ->
 	porting_state=cpr_scheduled foc=v1
 	write released -> cpr_scheduled
@@ -39,14 +39,14 @@ arm_committed {"revision":"r1"} ->
 	porting_state=cpr_scheduled foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 advanced {"to":"released"} ->
-	refused: order o-1: advanced: cutover c-1 is armed; cancel it first, or raise an exception, which cancels it
+	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record an exception, which cancels it
 exception_raised {"exception":{"kind":"jeopardy","reason":"record not loaded"}} ->
 	porting_state=cpr_scheduled foc=v1 open=jeopardy c-1=cancelling
 	cancel c-1 because jeopardy: record not loaded
 	page order.jeopardy: order o-1: jeopardy: record not loaded
 cutover_cancelled {"revision":"r2","cancels":"r1"} ->
 	porting_state=cpr_scheduled foc=v1 open=jeopardy
-	tell cutover.cancelled: cutover c-1 is cancelled
+	tell cutover.cancelled: cutover c-1 is canceled
 advanced {"to":"released"} ->
 	porting_state=released foc=v1 open=jeopardy
 	write cpr_scheduled -> released
@@ -56,10 +56,10 @@ advanced {"to":"cpr_scheduled"} ->
 	write released -> cpr_scheduled
 	tell order.cpr_scheduled: order o-1 is cpr_scheduled
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: order o-1: arm_started: jeopardy is open: record not loaded
+	refused: cannot arm order o-1: the order has an open exception (jeopardy): record not loaded
 exception_cleared {"kind":"jeopardy","reason":"loaded"} ->
 	porting_state=cpr_scheduled foc=v1
-	tell order.cleared: order o-1: jeopardy is lifted: loaded; it needs to be armed again
+	tell order.cleared: order o-1: jeopardy cleared: loaded; arm the cutover again
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
 	porting_state=cpr_scheduled foc=v1 c-1=arming
 arm_committed {"revision":"r3"} ->
@@ -68,10 +68,10 @@ arm_committed {"revision":"r3"} ->
 cutover_flipped {"revision":"r3","at":"2026-03-03T17:00:00Z"} ->
 	porting_state=cpr_active foc=v1 c-1=flipped
 	write cpr_scheduled -> cpr_active
-	tell cutover.flipped: cutover c-1 flipped at 2026-03-03T17:00:00Z: speakops holds 2 numbers
+	tell cutover.flipped: cutover c-1 flipped at 2026-03-03T17:00:00Z: calls go to speakops (numbers: 2)
 cancel_asked {"by":"anna","reason":"late"} ->
-	refused: order o-1: cancel_asked: porting_state cpr_active -> cancel_pending: there is no cancelling after activation; going back is a change of the responsible organisation (roc_reversed)
+	refused: cannot cancel order o-1: porting_state cpr_active -> cancel_pending: there is no cancelling after activation; going back is a change of the responsible organisation (roc_reversed)
 snapback_asked {"by":"anna","reason":"wrong record"} ->
 	porting_state=roc_reversed foc=v1 c-1=flipped
 	write cpr_active -> roc_reversed
-	page order.snapback: order o-1 goes back to north: wrong record (anna)
+	page order.snapback: order o-1 is snapping back to north: wrong record (anna)

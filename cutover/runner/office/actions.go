@@ -52,7 +52,7 @@ func (f Office) proposalView(ctx context.Context, st *change.State, p *order.Pro
 	}
 	review, err := f.changes.Review(ctx, st)
 	if q := review.Request; q != nil && p.Action == order.ArmAction {
-		view.Says = append(view.Says, strings.TrimSuffix(fmt.Sprintf("the approval arms it, as requested by %s: %s", q.By.Name, q.Reason), ": "))
+		view.Says = append(view.Says, strings.TrimSuffix(fmt.Sprintf("approving also arms it, as requested by %s: %s", q.By.Name, q.Reason), ": "))
 	}
 	if err == nil {
 		view.Since, view.Approved, err = f.changes.SinceApproval(ctx, st, p)
@@ -110,11 +110,11 @@ func (f Office) act(ctx context.Context, by admin.Person, id string, action orde
 	if err != nil {
 		return admin.Changed{}, problem(err)
 	}
-	view := admin.Changed{State: "committed", Revision: admin.RevisionRef{ID: string(batch.Revision)}, Says: "every live edge has it in its journal; Redis is no longer needed"}
+	view := admin.Changed{State: "committed", Revision: admin.RevisionRef{ID: string(batch.Revision)}, Says: "every edge has saved the change and no longer needs Redis to carry it out"}
 	if made := result.Change; made != nil {
-		outlook := "no step is scheduled"
+		outlook := "no flip is scheduled"
 		if tl := made.Revision.Cutover(c.State.ID()); tl != nil && tl.Last().After(f.store.Now()) {
-			outlook = fmt.Sprintf("%s holds the numbers from %s on", tl.Final(), tl.Last().UTC().Format("2006-01-02T15:04:05.000Z07:00"))
+			outlook = fmt.Sprintf("calls go to %s starting %s", tl.Final(), tl.Last().UTC().Format("2006-01-02T15:04:05.000Z07:00"))
 		}
 		if view.Revision.Number, view.Says = made.Revision.Number, view.Says+"; "+outlook; made.Spread != nil {
 			view.Replicas = made.Spread.String()

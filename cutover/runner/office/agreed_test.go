@@ -27,7 +27,7 @@ func TestAProposalSaysWhatChangedSinceItWasApproved(t *testing.T) {
 		t.Errorf("nothing was edited: %q", s)
 	}
 	h.plans(at.Add(10 * time.Minute))
-	if s := since(); len(s) != 1 || !strings.HasPrefix(s[0], "it flips at ") || !strings.Contains(s[0], ", and was ") {
+	if s := since(); len(s) != 1 || !strings.HasPrefix(s[0], "it flips at ") || !strings.Contains(s[0], " instead of ") {
 		t.Errorf("the time was edited: %q", s)
 	}
 	h.more = `,"watch":{"test_numbers":["+12025550000"]},"rollback":{"auto":{"within":"30m"}}`

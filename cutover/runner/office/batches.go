@@ -25,7 +25,7 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 	}
 	switch selects := q.Select != (admin.Selector{}); {
 	case selects == (len(ids) > 0):
-		return view, problem(orders.Errorf(orders.Invalid, "name cutovers or select them, but not both"))
+		return view, problem(orders.Errorf(orders.Invalid, "specify either cutover IDs or a selection, but not both"))
 	case selects:
 		ids, err = f.batches.Select(ctx, action, func(o *order.Order, due time.Time, zone string) bool {
 			return q.Select.Matches(string(o.CustomerAssignment), string(o.LosingProvider), due, zone, f.store.Now())
@@ -35,7 +35,7 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 		return view, problem(err)
 	}
 	if len(ids) > admin.MaxBatch {
-		return view, problem(orders.Errorf(orders.Invalid, "%d cutovers are selected, and a batch has at most %d; select by due date, customer or losing provider", len(ids), admin.MaxBatch))
+		return view, problem(orders.Errorf(orders.Invalid, "%d cutovers exceed the batch limit of %d; narrow the selection by due date, customer or losing provider", len(ids), admin.MaxBatch))
 	}
 	for _, id := range ids {
 		p, err := f.batches.Preview(ctx, person(by), id, action, q.At)
@@ -60,7 +60,7 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 
 func mayRun(by admin.Person, action order.Action) error {
 	if (action == batch.Approve || action == batch.ApproveRollback) && by.Role < admin.Approver {
-		return admin.NewProblem(http.StatusForbidden, "forbidden", "approving requires the role approver, and %s is %s", orders.Author(by.Name), by.Role)
+		return admin.NewProblem(http.StatusForbidden, "forbidden", "approving requires the approver role, but %s has the %s role", orders.Author(by.Name), by.Role)
 	}
 	return nil
 }

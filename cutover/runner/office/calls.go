@@ -19,7 +19,7 @@ import (
 
 // Signal implements admin.EvidenceDesk.
 func (f Office) Signal(ctx context.Context, by admin.Person, id string, in admin.Signal) (_ admin.Evidence, err error) {
-	const invalid = "%s: write a number in E.164, such as +12025550143"
+	const invalid = "%s: use a number in E.164 format, such as +12025550143"
 	s := order.Signal{Kind: order.SignalKind(in.Kind), Originator: in.Originator, Forwarded: in.Forwarded, OnNet: in.OnNet, At: in.At, CallID: in.Call, Source: cmp.Or(in.Source, by.Name)}
 	if s.PublicNumber, err = e164.Parse(in.PublicNumber); err != nil {
 		return admin.Evidence{}, problem(orders.Errorf(orders.Invalid, invalid, "public_number"))

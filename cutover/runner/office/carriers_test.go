@@ -155,9 +155,9 @@ func TestWhatACarrierDoesNotHave(t *testing.T) {
 	theirs.Set(foreign)
 	for _, c := range []struct{ from, because, says string }{
 		{"telnyx:79", "no_carrier_order", "has no port order 79"},
-		{"telnyx:../../balance", "carrier_answer", "is no order number"},
+		{"telnyx:../../balance", "carrier_answer", "is not a valid carrier order ID"},
 		{"acme:77", "no_carrier", "configured carriers are telnyx"},
-		{"77", "invalid", "write telnyx:ORDER"},
+		{"77", "invalid", "such as telnyx:ORDER"},
 		{"telnyx:78", "invalid", "give --losing"},
 	} {
 		var p *admin.Problem

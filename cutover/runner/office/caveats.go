@@ -44,7 +44,7 @@ func (f Office) undeliverable(d *order.Details) []admin.Notice {
 	if d.Contact == nil || d.Contact.Address == "" || f.orders.Messenger().Enabled() {
 		return nil
 	}
-	return []admin.Notice{{Name: "messages_off", Text: "no message is sent to this contact until customers.webhook is set in the edge's configuration"}}
+	return []admin.Notice{{Name: "messages_off", Text: "no messages are sent to this contact until customers.webhook is set in the edge's configuration"}}
 }
 
 // cancellation returns a notice if the event that turned before into after canceled an armed
@@ -65,7 +65,7 @@ func cancellation(before, after *order.Order) []admin.Notice {
 	switch {
 	case after.Cancel != nil || after.PortingState == routing.CancelPending:
 		next("once the carriers confirm the cancellation", "cutoverctl orders cancelled %s", after.ID)
-		next("if the port is wanted after all; then approve and arm the cutover again", "cutoverctl orders uncancel %s", after.ID)
+		next("if the port should proceed; then approve and arm the cutover again", "cutoverctl orders uncancel %s", after.ID)
 	case len(after.Exceptions) > 0 && after.Exceptions[0].Kind == order.Rejection:
 		next("once the order is corrected", "cutoverctl orders submit %s", after.ID)
 	case len(after.Exceptions) > 0:

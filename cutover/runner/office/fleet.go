@@ -38,7 +38,7 @@ func (f Office) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
 	if s.Committed != nil {
 		for _, m := range s.Committed.Members {
 			if !heard[m] {
-				out = append(out, admin.FleetEdge{Edge: string(m), Member: true, Off: slices.Contains(s.Off, m), Because: "never heard of"})
+				out = append(out, admin.FleetEdge{Edge: string(m), Member: true, Off: slices.Contains(s.Off, m), Because: "no heartbeat received"})
 			}
 		}
 	}
@@ -54,7 +54,7 @@ func (f Office) edgeView(b *runner.Beat, s *ledger.Status) admin.FleetEdge {
 		Committed: b.Number, Dialogs: b.Dialogs, Held: b.Held, Admin: b.Admin,
 	}
 	if age := s.Now.Sub(b.At); age > runner.Missing {
-		e.Ready, e.Because = false, "not heard of for "+age.Round(time.Second).String()
+		e.Ready, e.Because = false, "no heartbeat for "+age.Round(time.Second).String()
 	} else {
 		for _, c := range b.Results {
 			e.Calls = append(e.Calls, admin.SideCalls(c))
@@ -137,11 +137,11 @@ func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d 
 		return err
 	}
 	if id == f.opts.Runner.Self() {
-		return admin.NewProblem(http.StatusConflict, "refused", "this is the edge that answers, so it is not stopped; ask another one")
+		return admin.NewProblem(http.StatusConflict, "refused", "this edge is handling the request, so it is still running; stop it and send the request to another edge")
 	}
 	at := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == id })
 	if at >= 0 && s.Now.Sub(beats[at].At) < runner.Missing && beats[at].Serving {
-		return admin.NewProblem(http.StatusConflict, "edge_alive", "edge %s was heard of %s ago and takes calls; stop it first", edge, s.Now.Sub(beats[at].At).Round(time.Millisecond))
+		return admin.NewProblem(http.StatusConflict, "edge_alive", "edge %s sent a heartbeat %s ago and is taking calls; stop it first", edge, s.Now.Sub(beats[at].At).Round(time.Millisecond))
 	}
 	if err := f.opts.Runner.DeclareOff(ctx, by.Name, id, d.Reason, d.Stopped); err != nil {
 		return refusal(err)
@@ -183,11 +183,11 @@ func resolveEdge(name string, s *ledger.Status, beats []runner.Beat) (cutover.Me
 	}
 	switch {
 	case !there:
-		return "", admin.NewProblem(http.StatusNotFound, "edge_unknown", "nobody has heard of edge %.80s; cutoverctl edges lists them", name)
+		return "", admin.NewProblem(http.StatusNotFound, "edge_unknown", "edge %.80s not found; to list edges: cutoverctl edges", name)
 	case len(missed) == 0:
-		return "", admin.NewProblem(http.StatusConflict, "edge_alive", "edge %.80s was heard of just now, or is declared off already; cutoverctl edges says which", name)
+		return "", admin.NewProblem(http.StatusConflict, "edge_alive", "edge %.80s is still running or was already declared off; check: cutoverctl edges", name)
 	case len(missed) > 1:
-		return "", admin.NewProblem(http.StatusConflict, "edge_ambiguous", "edge %.80s may be any of %v; name it whole", name, missed)
+		return "", admin.NewProblem(http.StatusConflict, "edge_ambiguous", "edge %.80s matches several identities: %v; use the full one", name, missed)
 	}
 	return missed[0], nil
 }
@@ -198,7 +198,7 @@ func (f Office) InitChain(ctx context.Context, by admin.Person, reason string) (
 		return admin.Chain{}, refusal(err)
 	}
 	err := f.store.Journal().Append(ctx, ledger.Note{Kind: "chain_begun", Who: by.Name, Detail: docstore.Detail(docstore.Fields{"reason": reason})})
-	f.store.Log().Failure("cannot record why the chain was started", err)
+	f.store.Log().Failure("cannot record the reason for initializing Redis", err)
 	return f.Chain(ctx)
 }
 

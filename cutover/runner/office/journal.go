@@ -39,7 +39,7 @@ func (f Office) Verify(ctx context.Context) (admin.JournalVerdict, error) {
 		view.Breaks = append(view.Breaks, b.String())
 	}
 	for _, l := range v.Lost {
-		view.Lost = append(view.Lost, fmt.Sprintf("%s had seen entries up to %s, but Redis came back with %s (%s)", l.Edge, l.Seen.ID, l.Kept.ID, l.Recovered))
+		view.Lost = append(view.Lost, fmt.Sprintf("%s had seen entries up to %s, but the recovered Redis only had entries up to %s (%s)", l.Edge, l.Seen.ID, l.Kept.ID, l.Recovered))
 	}
 	return view, nil
 }

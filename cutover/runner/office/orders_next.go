@@ -75,11 +75,11 @@ func orderStep(o *order.Order, view *admin.Order) *admin.Next {
 	case o.Kind != order.PortIn:
 		return nil
 	case st == routing.Ported:
-		return nextStep("the order then settles", "orders service %s e911 confirmed", o.ID)
+		return nextStep("confirm E911 so that the order settles", "orders service %s e911 confirmed", o.ID)
 	case st.ComesToUs():
 		return nil
 	case view.CarrierOrder != nil && !o.Confirmed():
-		return nextStep("it follows the order at "+view.CarrierOrder.Carrier, "orders show %s", o.ID)
+		return nextStep("the order is updated automatically from "+view.CarrierOrder.Carrier, "orders show %s", o.ID)
 	case st == routing.CancelPending:
 		return nextStep("once the carriers confirm the cancellation", "orders cancelled %s", o.ID)
 	case st == routing.Rejected || st == routing.ROCDeclined:

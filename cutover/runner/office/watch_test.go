@@ -149,7 +149,7 @@ func TestNumbersGoBackByTheirRule(t *testing.T) {
 	}
 	h.flips()
 	h.proves()
-	h.until("why the numbers stay", func() bool { return strings.Contains(h.watch().Because, "acts once") })
+	h.until("why the numbers stay", func() bool { return strings.Contains(h.watch().Because, "runs only once") })
 	if l := h.order().Live; l.Phase != order.Flipped {
 		t.Errorf("it acted twice: %+v", l)
 	}
@@ -167,7 +167,7 @@ func TestTheOldSideMustAnswer(t *testing.T) {
 	h.until("why the numbers stay", func() bool { return strings.Contains(h.watch().Because, "404 Not Found") })
 	s.set(routing.Legacy, "")
 	s.bringsBack(true)
-	h.until("the call to come back", func() bool { return strings.Contains(h.watch().Because, "brought it back") })
+	h.until("the call to come back", func() bool { return strings.Contains(h.watch().Because, "may have looped back") })
 	if l := h.order().Live; l.Phase != order.Flipped {
 		t.Errorf("rolled back to a side that does not answer: %+v", l)
 	}

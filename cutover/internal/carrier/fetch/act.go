@@ -106,7 +106,7 @@ func (c *Client) send(ctx context.Context, todo []carrier.Request) error {
 			return err
 		}
 	}
-	return fmt.Errorf("%s leads from one answer to the next after %d of them", c.account.Carrier, maxAnswers)
+	return fmt.Errorf("%s still required more requests after %d responses", c.account.Carrier, maxAnswers)
 }
 
 func (c *Client) sendOne(ctx context.Context, one *carrier.Request) ([]byte, error) {

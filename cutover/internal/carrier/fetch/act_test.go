@@ -29,8 +29,8 @@ func TestCarriersActivate(t *testing.T) {
 		{"bandwidth", "+12025550100", "FOC", true, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
 		{"bandwidth", "+12025550100", "FOC", true, due.Add(11 * time.Hour), "between 5:00 and 22:00"},
 		{"sinch", "+12025550100", "CONFIRMED", true, due, "POST /v2/projects/20/orders/portIns/77/activate"},
-		{"sinch", "+12025550100", "CONFIRMED", false, due, "the numbers go together"},
-		{"twilio", "+12025550100", "In Progress", true, due, "activates no order"},
+		{"sinch", "+12025550100", "CONFIRMED", false, due, "all numbers activate together"},
+		{"twilio", "+12025550100", "In Progress", true, due, "cannot activate order"},
 	} {
 		sim := carriersim.New(c.kind, "secret")
 		sim.Set(carriersim.Order{ID: "77", Status: c.status, Due: due, OnDemand: c.onDemand, Numbers: []carriersim.Number{{Number: c.number}}})

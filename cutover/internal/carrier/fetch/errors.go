@@ -22,7 +22,9 @@ type LaterError struct {
 	Err     error
 }
 
-func (e *LaterError) Error() string { return e.Carrier + " gives no answer now: " + e.Err.Error() }
+func (e *LaterError) Error() string {
+	return e.Carrier + " is temporarily unavailable: " + e.Err.Error()
+}
 
 // Unwrap is why.
 func (e *LaterError) Unwrap() error { return e.Err }
@@ -35,9 +37,9 @@ func (c *Client) silent(err error) error {
 	}
 	var waited net.Error
 	if errors.As(err, &waited) && waited.Timeout() {
-		err = fmt.Errorf("none came within %s", answerWithin)
+		err = fmt.Errorf("no response within %s", answerWithin)
 	} else if errors.Is(err, io.ErrUnexpectedEOF) {
-		err = errors.New("it breaks off")
+		err = errors.New("the response was cut off")
 	}
 	return &LaterError{Carrier: c.account.Carrier, Err: err}
 }
@@ -50,17 +52,17 @@ type RefusedError struct {
 }
 
 func (e *RefusedError) Error() string {
-	what := "port order " + e.ID
+	what := "the request for port order " + e.ID
 	switch e.ID {
 	case "":
-		what = "the question for port-outs"
+		what = "the request for port-outs"
 	case orderList, webhookSettings:
 		what = "the request for " + e.ID
 	}
 	if e.isOrder() && (e.Status == http.StatusNotFound || e.Status == http.StatusGone) {
-		return fmt.Sprintf("%s has no port order %s; compare the number, and see whether its account is the configured one", e.Carrier, e.ID)
+		return fmt.Sprintf("%s has no port order %s; check the ID, and that the order belongs to the configured account", e.Carrier, e.ID)
 	}
-	return fmt.Sprintf("%s answers %s to %s", e.Carrier, refusal(e.Status, e.Why), what) + cure(e.Status, e.Why)
+	return fmt.Sprintf("%s returned %s to %s", e.Carrier, refusal(e.Status, e.Why), what) + cure(e.Status, e.Why)
 }
 
 // Values of RefusedError.ID for requests that are not about one order.
@@ -83,9 +85,9 @@ type DeclinedError struct {
 
 func (e *DeclinedError) Error() string {
 	if e.Status == 0 {
-		return e.Carrier + " declines: " + e.Why
+		return e.Carrier + " declined the request: " + e.Why
 	}
-	return e.Carrier + " declines with " + refusal(e.Status, e.Why) + cure(e.Status, e.Why)
+	return e.Carrier + " declined the request with " + refusal(e.Status, e.Why) + cure(e.Status, e.Why)
 }
 
 // refusal is a status with the carrier's words.
@@ -101,9 +103,9 @@ func refusal(status int, why string) string {
 func cure(status int, why string) string {
 	switch {
 	case status == http.StatusUnauthorized, status == http.StatusForbidden:
-		return "; look at the credentials in carriers.accounts, and at what the carrier lets them do"
+		return "; check the credentials in carriers.accounts and their permissions at the carrier"
 	case status >= 300 && status < 400, why == "":
-		return "; see whether url in carriers.accounts is that of its API"
+		return "; check that url in carriers.accounts points to the carrier's API"
 	}
 	return ""
 }
@@ -127,15 +129,15 @@ func (c *Client) unread(body []byte, err error) error {
 	case !errors.As(err, &object) && !errors.As(err, &typed) && !errors.As(err, &tree) && !errors.As(err, &element) && !errors.Is(err, io.EOF):
 		return err
 	case len(bytes.TrimSpace(body)) == 0:
-		return wrong("gives an empty answer; ask again, and see whether url in carriers.accounts is that of its API")
+		return wrong("returned an empty response; try again, and check that url in carriers.accounts points to the carrier's API")
 	case carrier.IsPage(body):
-		return wrong("answers with a web page; see whether url in carriers.accounts is that of its API")
+		return wrong("returned a web page; check that url in carriers.accounts points to the carrier's API")
 	case object != nil && object.Offset >= int64(len(body)), tree != nil && tree.Msg == "unexpected EOF":
-		return wrong(fmt.Sprintf("breaks off its answer after %d bytes; ask again", len(body)))
+		return wrong(fmt.Sprintf("returned a response that was cut off after %d bytes; try again", len(body)))
 	}
 	what := err.Error()
 	if typed != nil { // its own text shows how this program is written
-		what = fmt.Sprintf("no %s is expected at %q", typed.Value, typed.Field)
+		what = fmt.Sprintf("unexpected %s at %q", typed.Value, typed.Field)
 	}
-	return wrong("answers otherwise than its API is known to (" + what + "); see whether type and url in carriers.accounts are right")
+	return wrong("returned an unexpected response (" + what + "); check type and url in carriers.accounts")
 }

@@ -82,10 +82,10 @@ func New(a Account) (*Client, error) {
 func parseURL(text string) (*url.URL, error) {
 	u, err := url.Parse(text)
 	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Scheme != "https" && u.Scheme != "http" {
-		return nil, fmt.Errorf("%.80q is no address of an API; write https://host/path", text)
+		return nil, fmt.Errorf("%.80q is not a valid API URL; use the form https://host/path", text)
 	}
 	if u.Scheme == "http" && !local(u.Hostname()) {
-		return nil, fmt.Errorf("%s: credentials would travel in the clear; write https://", u)
+		return nil, fmt.Errorf("%s would send credentials unencrypted; use https://", u)
 	}
 	return u, nil
 }
@@ -225,7 +225,7 @@ func (c *Client) pages(ctx context.Context, id, path string, read func(at string
 	for range maxAnswers {
 		at, err := c.base.Parse(path)
 		if err != nil || at.Scheme != c.base.Scheme || at.Host != c.base.Host {
-			return fmt.Errorf("%s continues its answer at another host: %.80q", c.account.Carrier, path)
+			return fmt.Errorf("%s returned a next-page link to a different host: %.80q", c.account.Carrier, path)
 		}
 		body, err := c.patient(ctx, id, at.String())
 		if err != nil {
@@ -235,7 +235,7 @@ func (c *Client) pages(ctx context.Context, id, path string, read func(at string
 			return c.unread(body, err)
 		}
 	}
-	return fmt.Errorf("%s does not come to an end of its answer %s after %d pages", c.account.Carrier, id, maxAnswers)
+	return fmt.Errorf("%s did not finish its response for %s after %d pages", c.account.Carrier, id, maxAnswers)
 }
 
 // patient asks again when the carrier wants a short pause.
@@ -286,7 +286,7 @@ func (c *Client) do(ctx context.Context, one *carrier.Request, at string) (statu
 		case succeeded && err != nil && (one.Method == http.MethodGet || one.Then != nil): // a change has been made, whatever the body says
 			return 0, nil, c.silent(err)
 		case succeeded && len(body) > maxAnswer:
-			return 0, nil, fmt.Errorf("%s answers with more than %d MiB", c.account.Carrier, maxAnswer>>20)
+			return 0, nil, fmt.Errorf("%s returned more than %d MiB", c.account.Carrier, maxAnswer>>20)
 		}
 		return w.StatusCode, body, nil
 	}

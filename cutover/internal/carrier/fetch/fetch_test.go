@@ -104,17 +104,17 @@ func TestAnswersThatLeadAstray(t *testing.T) {
 		"redirect": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "answers 302"},
 		"another host": {func(w http.ResponseWriter, _ *http.Request) {
 			fmt.Fprintf(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1},"meta":{"phone_numbers_url":"%s/numbers"}}`, elsewhere.URL)
-		}, "at another host"},
+		}, "to a different host"},
 		"no end": {func(w http.ResponseWriter, r *http.Request) {
 			if strings.Contains(r.URL.Path, "porting_phone_numbers") {
 				fmt.Fprint(w, `{"data":[],"meta":{"total_pages":9,"page_number":1}}`)
 				return
 			}
 			fmt.Fprint(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1}}`)
-		}, "does not come to an end"},
+		}, "did not finish its response"},
 		"too long":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat(" ", maxAnswer+1)) }, "more than 8 MiB"},
-		"not json":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<html>") }, "answers with a web page; see whether url"},
-		"forbidden": {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }, "look at the credentials in carriers.accounts"},
+		"not json":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<html>") }, "returned a web page; check that url"},
+		"forbidden": {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }, "check the credentials in carriers.accounts"},
 	} {
 		if _, err := client(t, "telnyx", c.answer).Port(t.Context(), "77"); err == nil || !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s: %v", name, err)

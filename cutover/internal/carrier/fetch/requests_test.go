@@ -41,7 +41,7 @@ func TestOrdersAreListedAcrossPages(t *testing.T) {
 func TestSinchPortTimeComesFromProjectDefaults(t *testing.T) {
 	sim := carriersim.New("sinch", "secret")
 	sim.Set(carriersim.Order{ID: "77", Status: "CONFIRMED", Due: time.Date(2026, 3, 3, 12, 0, 0, 0, time.UTC), DefaultTime: true, Numbers: []carriersim.Number{{Number: "+12025550100"}}})
-	for status, want := range map[int]string{http.StatusOK: "2026-03-03T14:00:00 America/Los_Angeles ", http.StatusForbidden: "2026-03-03T00:00:00 UTC 2026-03-03T23:59:59", http.StatusBadGateway: "no answer now"} {
+	for status, want := range map[int]string{http.StatusOK: "2026-03-03T14:00:00 America/Los_Angeles ", http.StatusForbidden: "2026-03-03T00:00:00 UTC 2026-03-03T23:59:59", http.StatusBadGateway: "temporarily unavailable"} {
 		p, err := client(t, "sinch", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if strings.HasSuffix(r.URL.Path, "/configuration") {
 				w.WriteHeader(status)

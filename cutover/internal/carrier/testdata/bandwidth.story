@@ -18,7 +18,7 @@ is FOC | due=2026-03-03T00:00:00Z ->
 	= foc_confirmed, account validated, due 2026-03-03 00:00 America/New_York (05:00Z)
 # Asked for another date: the old one does not count until there is a new one.
 is REQUESTED_SUPP ->
-	{"event":"exception_raised","exception":{"kind":"jeopardy","side":"losing","reason":"bandwidth: the order is REQUESTED_SUPP again, and its date no longer counts"}}
+	{"event":"exception_raised","exception":{"kind":"jeopardy","side":"losing","reason":"bandwidth: the order is REQUESTED_SUPP again, so its FOC date is no longer valid"}}
 	= jeopardy, account validated, due 2026-03-03 00:00 America/New_York (05:00Z), open jeopardy
 is EXCEPTION | fault=7205:Telephone number is already being processed on another order ->
 	{"event":"exception_raised","exception":{"kind":"rejected","side":"losing","reason":"bandwidth: 7205: Telephone number is already being processed on another order"}}
