@@ -129,7 +129,7 @@ func TestBounds(t *testing.T) {
 		"number_type: missing":                                           func(o *Order, p *Plan) { o.NumberType = 0 },
 		"new_billing_number: a full port leaves no numbers behind":       func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
 		"new_billing_number: +12025550101 is being ported by this order": func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
-		"checklist.e911: \"perhaps\" is not known":                       func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
+		"checklist.e911: \"perhaps\" is not a valid value":                       func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
 		"foc.until: must be later than the FOC time":                     func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
 		"exceptions[1].kind: duplicate": func(o *Order, p *Plan) {
 			e := Exception{Kind: JeopardyOf, Reason: "x"}
@@ -200,7 +200,7 @@ func TestStoredPlansKeepTheirNames(t *testing.T) {
 	if i < 0 {
 		t.Error("lint has nothing to say about a name that the fleet does not take")
 	}
-	if _, err := ParseFile([]byte("cutover: "+string(text)), time.LoadLocation); err == nil || !strings.Contains(err.Error(), `cutover.id: "a:b/c@d~e+f" has ":"`) {
+	if _, err := ParseFile([]byte("cutover: "+string(text)), time.LoadLocation); err == nil || !strings.Contains(err.Error(), `cutover.id: "a:b/c@d~e+f" contains ":"`) {
 		t.Errorf("entered anew: %v", err)
 	}
 }

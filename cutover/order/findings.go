@@ -25,7 +25,7 @@ type Finding struct {
 func (f Finding) String() string {
 	var s strings.Builder
 	fmt.Fprintf(&s, "%s %s", f.Severity, f.Name)
-	if f.Where != "" {
+	if f.Where != "" && !strings.HasPrefix(f.Text, f.Where+": ") {
 		fmt.Fprintf(&s, " (%s)", f.Where)
 	}
 	s.WriteString(": " + capitalize(f.Text))
@@ -44,6 +44,10 @@ func (f Finding) String() string {
 	}
 	return s.String() + ". " + capitalize(f.Do)
 }
+
+// Advice returns the problem and its fix as two sentences. It has no final period, because the fix
+// often ends in a command to copy.
+func (f Finding) Advice() string { return capitalize(f.Text) + ". " + capitalize(f.Do) }
 
 // Report is everything Lint found, errors first, each kind together.
 type Report struct {

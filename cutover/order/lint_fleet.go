@@ -70,13 +70,13 @@ func (l *linter) legacy(route *routing.Route) {
 	if route.Target != routing.PSTNSameTN {
 		return
 	}
-	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route"
+	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route"
 	switch p := l.p; {
 	case p.Purpose == Return && l.o.PortingState.ComesToUs():
 		l.say("legacy_target_unsafe", string(route.ID), do, "a pstn_same_tn route dials the public number, which loops back to the edge while the order is %s", l.o.PortingState)
 	case p.Purpose == Return, p.Purpose.Switches(): // the rehearsal refuses a switch that would loop
 	case p.Rollback.Within > 0 || p.Rollback.Auto != nil || p.Rescue.FallbackAfterCut:
-		l.say("legacy_target_unsafe", string(route.ID), do+", or plan without a rollback", "the plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge")
+		l.say("legacy_target_unsafe", string(route.ID), "plan without a rollback, or "+do, "the plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge")
 	default:
 		l.say("no_way_back", string(route.ID), do, "a pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible")
 	}

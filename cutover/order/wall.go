@@ -153,9 +153,9 @@ func (w Wall) Resolve(zones Zones) (Wall, error) {
 		w.UTC = shown[0].UTC()
 	case len(shown) == 0:
 		both := orAll(shown, digits, offsets)
-		return w, &WallError{fmt.Sprintf("clocks in %s skip %s because of daylight saving time", w.Zone, w.Local), "use " + spell(both, zone), both}
+		return w, &WallError{fmt.Sprintf("clocks in %s skip %s because of a time change", w.Zone, w.Local), "use " + spell(both, zone), both}
 	default:
-		return w, &WallError{fmt.Sprintf("clocks in %s repeat %s because of daylight saving time", w.Zone, w.Local), "use " + spell(shown, zone), shown}
+		return w, &WallError{fmt.Sprintf("clocks in %s repeat %s because of a time change", w.Zone, w.Local), "use " + spell(shown, zone), shown}
 	}
 	return w, nil
 }
