@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -59,7 +60,7 @@ func drawLint(p *paper, cutover string, l *admin.Lint) {
 			where += " and " + count(f.Count-len(f.Numbers), "more number")
 		}
 		p.line("%s  %s  %s", p.in(s, f.Severity), p.in(bold, f.Name), p.in(faint, where))
-		p.line("  %s; %s", p.in(plain, f.Text), p.in(plain, f.Do))
+		p.line("  %s", p.in(plain, order.Finding{Text: f.Text, Do: f.Do}.Advice()))
 		if f.Acknowledged != "" {
 			p.line("  accepted by %s", p.in(plain, f.Acknowledged))
 		}
