@@ -124,7 +124,7 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 		}
 	}
 	for _, what := range slices.Sorted(maps.Keys(t.Unproved)) {
-		fmt.Fprintf(&b, "  not verified (insufficient evidence): %d %s\n", t.Unproved[what], what)
+		fmt.Fprintf(&b, "  not verified (insufficient evidence): %d %s\n", t.Unproved[what], audit.DescribeUnproved(what))
 	}
 	if len(findings) == 0 {
 		b.WriteString("no violations found in these records\n")
