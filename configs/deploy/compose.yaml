@@ -6,7 +6,7 @@
 #   docker compose run --rm --no-deps edge init /etc/sipedge/edge-1 --listen 203.0.113.10:5060 --trunk 192.0.2.0 \
 #     --legacy sip:198.51.100.20:5060 --speakops sip:203.0.113.30:5060      # use your own addresses; all default to 127.0.0.1
 #   docker compose up -d
-#   docker compose exec -e CUTOVERCTL_CONFIG=/etc/sipedge/edge-1/cutoverctl.yaml edge cutoverctl store init --reason "the first start"
+#   docker compose exec -e CUTOVERCTL_CONFIG=/etc/sipedge/edge-1/cutoverctl.yaml edge cutoverctl store init --reason "initial setup"
 #
 # Active calls survive `docker compose restart edge`, and `docker compose up -d` with a newer image.
 services:

@@ -48,7 +48,7 @@ package() {
 	sipedge numbers import --config /etc/sipedge/edge.yaml numbers.csv
 	systemctl enable --now sipedge
 	soon answers /healthz
-	CUTOVERCTL_TOKEN=$(grep -o 'sipedge_.*' token) cutoverctl store init --yes --reason "the first start"
+	CUTOVERCTL_TOKEN=$(grep -o 'sipedge_.*' token) cutoverctl store init --yes --reason "initial setup"
 	call systemctl reload sipedge
 	call upgrade $2 ./1.1.0/*."$1"
 	$3 sipedge
@@ -74,7 +74,7 @@ compose() {
 	docker-compose run -T --rm --no-deps edge init /etc/sipedge/edge-1
 	docker-compose up -d
 	soon answers /healthz
-	docker-compose exec -T -e CUTOVERCTL_CONFIG=/etc/sipedge/edge-1/cutoverctl.yaml edge cutoverctl store init --yes --reason "the first start"
+	docker-compose exec -T -e CUTOVERCTL_CONFIG=/etc/sipedge/edge-1/cutoverctl.yaml edge cutoverctl store init --yes --reason "initial setup"
 	docker-compose exec -T edge sipedge numbers import --config /etc/sipedge/edge-1/edge.yaml /etc/sipedge/edge-1/numbers.csv
 	docker load -i 1.1.0/*.tar
 	SIPEDGE_IMAGE=sipedge:1.1.0

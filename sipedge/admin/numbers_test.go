@@ -117,14 +117,14 @@ func TestNumbersAreWrittenOverWhatWasRead(t *testing.T) {
 	}
 	step("a new one", set(`"routing_authority":"legacy"`, "If-None-Match", "*"), 200, "", `"outcome":"created"`)
 	old := revision
-	step("it is there now", set(`"routing_authority":"legacy"`, "If-None-Match", "*"), 412, "conflict", "read it again")
+	step("it is there now", set(`"routing_authority":"legacy"`, "If-None-Match", "*"), 412, "conflict", "reload the record and retry")
 	step("more fields", set(`"customer_assignment":"cust-9"`, "If-Match", `"`+old+`"`), 200, "", `"outcome":"updated"`)
-	step("someone was faster", set(`"customer_assignment":"cust-8"`, "If-Match", old), 412, "conflict", "read it again")
+	step("someone was faster", set(`"customer_assignment":"cust-8"`, "If-Match", old), 412, "conflict", "reload the record and retry")
 	step("the same again", set(`"customer_assignment":"cust-9"`), 200, "", `"outcome":"unchanged"`)
 	step("an authority", set(`"routing_authority":"speakops"`), 422, "authority_not_editable", "cutoverctl flip")
 	step("no such field", set(`"lnr":"1"`), 422, "invalid", "lnr")
 	step("no such state", set(`"porting_state":"gone"`), 422, "invalid", "body.fields.porting_state")
-	step("a state out of order", set(`"porting_state":"ported"`), 422, "invalid", "porting_state cannot go")
+	step("a state out of order", set(`"porting_state":"ported"`), 422, "invalid", "porting_state cannot change")
 	step("no revision by field", set(`"revision":"7"`), 422, "invalid", "If-Match")
 	step("a bad revision", set(`"lrn":""`, "If-Match", "x"), 422, "invalid", "not a valid revision")
 	until := time.Now().Add(time.Hour).UTC().Format(time.RFC3339)

@@ -569,13 +569,13 @@ components:
             - bandwidth
           type: string
         id:
-          description: The carrier's number of the order.
+          description: The carrier's order ID.
           type: string
         support_key:
-          description: What its port desk asks for.
+          description: The reference to quote to the carrier's porting team.
           type: string
         url:
-          description: Its page in the carrier's portal.
+          description: The order's page in the carrier's portal.
           type: string
       type: object
     CarrierOrder:
@@ -748,7 +748,7 @@ components:
         by:
           type: string
         id:
-          description: The carrier's, where it comes from there.
+          description: The carrier's comment ID, for a comment imported from the carrier.
           type: string
         text:
           type: string
@@ -759,7 +759,7 @@ components:
       additionalProperties: false
       properties:
         address:
-          description: "As the receiver of the messages wants it: an e-mail address, a telephone number."
+          description: Where to send messages, such as an email address or phone number.
           examples:
             - ann@example.com
           type: string
@@ -1068,7 +1068,7 @@ components:
       properties:
         at_carrier:
           $ref: "#/components/schemas/CarrierLink"
-          description: The order at the carrier.
+          description: The corresponding order at the carrier.
         comments:
           items:
             $ref: "#/components/schemas/Comment"
@@ -1077,9 +1077,9 @@ components:
             - "null"
         contact:
           $ref: "#/components/schemas/Contact"
-          description: Whom messages about the order go to; one without an address gets none.
+          description: The customer contact for messages about the order. Without an address, no messages are sent.
         documents:
-          description: Links to papers; one of the same name takes the place of the old one.
+          description: Links to documents. A new link replaces one with the same name.
           items:
             $ref: "#/components/schemas/Link"
           type:
@@ -1091,7 +1091,7 @@ components:
             - o-1007
           type: string
         services:
-          description: What moves beside the calls; each has its last state.
+          description: The latest state of each related service, such as E911 and CNAM.
           items:
             $ref: "#/components/schemas/Service"
           type:
@@ -2092,12 +2092,12 @@ components:
         by:
           type: string
         name:
-          description: loa is the letter of authorisation, which the customer is asked to sign there.
+          description: The document's name. The link named loa is sent to the customer to sign the LOA.
           examples:
             - loa
           type: string
         sha256:
-          description: Of its content, in hexadecimal digits.
+          description: The SHA-256 hash of the document, in hex.
           type: string
         url:
           type: string
@@ -2343,6 +2343,66 @@ components:
           type: integer
       required:
         - hours
+      type: object
+    MessagePreview:
+      additionalProperties: false
+      properties:
+        channels:
+          description: "The configured channels that can reach this contact: email, webhook."
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        current:
+          description: The message describes the order's current state, so it can be resent.
+          type: boolean
+        message:
+          enum:
+            - sign
+            - submitted
+            - date
+            - refused
+            - done
+          type: string
+        name:
+          examples:
+            - Ann Lee
+          type: string
+        subject:
+          type: string
+        text:
+          type: string
+        to:
+          examples:
+            - ann@example.com
+          type: string
+      required:
+        - message
+        - current
+        - subject
+        - text
+      type: object
+    MessageResend:
+      additionalProperties: false
+      properties:
+        channel:
+          description: Defaults to every channel that can reach the contact.
+          enum:
+            - email
+            - webhook
+          type: string
+        message:
+          description: Must be the order's current message.
+          enum:
+            - sign
+            - submitted
+            - date
+            - refused
+            - done
+          type: string
+      required:
+        - message
       type: object
     Missing:
       additionalProperties: false
@@ -4152,7 +4212,7 @@ components:
             - forwarding
           type: string
         state:
-          description: "waived: somebody answers for it with their name."
+          description: The state of the service. With waived, the operator accepts responsibility and gives a reason in detail.
           enum:
             - open
             - ordered
@@ -4391,6 +4451,30 @@ components:
         - clock_error_seconds
         - records_lost
         - panics
+      type: object
+    StatusLink:
+      additionalProperties: false
+      properties:
+        at:
+          description: When it was created or revoked.
+          format: date-time
+          type: string
+        by:
+          description: The operator who created or revoked it. Absent if it was created automatically.
+          type: string
+        state:
+          description: "off: customers.status_page.url is not set; none: the first message creates the link."
+          enum:
+            - "off"
+            - none
+            - active
+            - revoked
+          type: string
+        url:
+          description: Only while active. Anyone who has it can view the page.
+          type: string
+      required:
+        - state
       type: object
     Step:
       additionalProperties: false
@@ -10288,6 +10372,180 @@ paths:
       summary: Record an order event, such as an FOC, exception, activation or cancellation
       tags:
         - orders
+  /v1/orders/{order}/messages/preview:
+    get:
+      operationId: preview-message
+      parameters:
+        - in: path
+          name: order
+          required: true
+          schema:
+            examples:
+              - o-1007
+            maxLength: 128
+            minLength: 1
+            type: string
+        - description: Defaults to the order's current message.
+          explode: false
+          in: query
+          name: message
+          schema:
+            description: Defaults to the order's current message.
+            enum:
+              - sign
+              - submitted
+              - date
+              - refused
+              - done
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MessagePreview"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Preview a message to the customer
+      tags:
+        - orders
+  /v1/orders/{order}/messages/resend:
+    post:
+      description: The message is queued for the order's current contact. If it is already queued, it is retried immediately.
+      operationId: resend-message
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - in: path
+          name: order
+          required: true
+          schema:
+            examples:
+              - o-1007
+            maxLength: 128
+            minLength: 1
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MessageResend"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Order"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Resend the current message to the customer
+      tags:
+        - orders
   /v1/orders/{order}/port-out:
     post:
       description: Creates the order if it does not exist. Operators are notified immediately, twice before the deadline, and once after it.
@@ -10540,6 +10798,241 @@ paths:
         - token:
             - operator
       summary: Authorize a port-out request
+      tags:
+        - orders
+  /v1/orders/{order}/status-link:
+    get:
+      operationId: get-status-link
+      parameters:
+        - in: path
+          name: order
+          required: true
+          schema:
+            examples:
+              - o-1007
+            maxLength: 128
+            minLength: 1
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatusLink"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Get the link to the customer's status page
+      tags:
+        - orders
+    post:
+      description: Any earlier link stops working immediately.
+      operationId: replace-status-link
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - in: path
+          name: order
+          required: true
+          schema:
+            examples:
+              - o-1007
+            maxLength: 128
+            minLength: 1
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatusLink"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Create or replace the link to the customer's status page
+      tags:
+        - orders
+  /v1/orders/{order}/status-link/revoke:
+    post:
+      description: Later messages have no link until a new one is created.
+      operationId: revoke-status-link
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+        - in: path
+          name: order
+          required: true
+          schema:
+            examples:
+              - o-1007
+            maxLength: 128
+            minLength: 1
+            type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatusLink"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Revoke the link to the customer's status page
       tags:
         - orders
   /v1/plans:

@@ -30,7 +30,7 @@ func TestEventsAreAsTheDocumentSays(t *testing.T) {
 		described = append(described, order.EventName(taken))
 	}
 	_, err := order.DecodeEvent([]byte(`{"event":"none"}`), time.LoadLocation)
-	_, all, _ := strings.Cut(err.Error(), "write one of ")
+	_, all, _ := strings.Cut(err.Error(), "use one of: ")
 	fleets := []string{"arm_started", "arm_failed", "arm_committed", "cutover_cancelled", "cancel_failed", "cutover_flipped", "cutover_rolled_back", "cutover_settled"}
 	for _, name := range strings.Split(all, ", ") {
 		if !slices.Contains(described, name) && !slices.Contains(fleets, name) {
