@@ -286,6 +286,19 @@ lookups:                              # LNP lookups, which show the network that
   #     uri: "sip:lrn.example.net"
   #     from: "+12025550199"          # the caller ID; default: anonymous
 
-customers:                            # hear how their port orders stand, where cutoverctl orders contact gave an address
-  webhook: { url: "" }                # takes the messages, since the edge sends no mail: { url: "https://...", secret: "file:..." }
-  templates: {}                       # the usual ones; or files of one's own: { sign: sign.txt, submitted: ..., date: ..., refused: ..., done: ... }
+customers:                            # messages to the contact of each port-in (cutoverctl orders contact)
+  company: ""                         # the name that customers see; default: the order's gaining_provider
+  # smtp:                             # send the messages by email
+  #   address: "smtp.example.com:587"
+  #   security: starttls              # starttls, tls (port 465) or none
+  #   username: porting@example.com
+  #   password: "file:/etc/sipedge/smtp.password"
+  #   from: "SpeakOps <porting@example.com>"
+  #   reply_to: support@example.com
+  #   tls: { ca: /etc/sipedge/smtp-ca.crt }   # default: the system's CAs
+  webhook: { url: "" }                # also or instead, post them as JSON: { url: "https://...", secret: "file:..." }
+  templates: {}                       # files that replace the default text: { sign: sign.txt, submitted: ..., date: ..., refused: ..., done: ... }
+  status_page:                        # the page that each message links to
+    url: ""                           # its public address, such as https://port.example.com; empty: no links
+    # listen: "0.0.0.0:8444"          # a public listener, separate from admin.listen
+    # tls: { cert: /etc/sipedge/port.crt, key: "file:/etc/sipedge/port.key" }   # omit behind a TLS-terminating proxy

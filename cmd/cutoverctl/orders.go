@@ -16,20 +16,22 @@ import (
 
 // ordersCmd groups what is done to port orders.
 type ordersCmd struct {
-	List         ordersListCmd     `cmd:"" default:"withargs" help:"List port orders with their FOC date and next step."`
-	Show         ordersShowCmd     `cmd:"" help:"Show a port order. Add --json for the full document."`
-	kong.Plugins                   // eventPlugins
-	Tell         ordersTellCmd     `cmd:"" help:"Record an order event in the API's JSON format."`
-	Contact      ordersContactCmd  `cmd:"" help:"Set the contact who receives customer notifications."`
-	Service      ordersServiceCmd  `cmd:"" help:"Record the status of E911, CNAM, messaging, directory listing or call forwarding."`
-	Comment      ordersCommentCmd  `cmd:"" help:"Add a comment to an order."`
-	Document     ordersDocumentCmd `cmd:"" help:"Attach a document to an order by URL and hash."`
-	Link         ordersLinkCmd     `cmd:"" help:"Link an order to its carrier order, or to the order it was split from."`
-	PortOut      ordersPortOutCmd  `cmd:"" help:"Record a port-out request and its response deadline."`
-	Refuse       ordersRefuseCmd   `cmd:"" help:"Reject a port-out request."`
-	Release      ordersReleaseCmd  `cmd:"" help:"Approve a port-out request. The two-person rule applies as it does for arming."`
-	Import       ordersImportCmd   `cmd:"" help:"Import a port order from a carrier, plan a cutover for its FOC date, and keep both in sync."`
-	Delete       ordersDeleteCmd   `cmd:"" help:"Delete an order that was created by mistake, along with its cutovers."`
+	List         ordersListCmd       `cmd:"" default:"withargs" help:"List port orders with their FOC date and next step."`
+	Show         ordersShowCmd       `cmd:"" help:"Show a port order. Add --json for the full document."`
+	kong.Plugins                     // eventPlugins
+	Tell         ordersTellCmd       `cmd:"" help:"Record an order event in the API's JSON format."`
+	Contact      ordersContactCmd    `cmd:"" help:"Set the contact who receives customer notifications."`
+	Message      ordersMessageCmd    `cmd:"" help:"Preview or resend a message to the customer."`
+	StatusLink   ordersStatusLinkCmd `cmd:"" help:"Show, replace or revoke the link to the customer's status page."`
+	Service      ordersServiceCmd    `cmd:"" help:"Record the status of E911, CNAM, messaging, directory listing or call forwarding."`
+	Comment      ordersCommentCmd    `cmd:"" help:"Add a comment to an order."`
+	Document     ordersDocumentCmd   `cmd:"" help:"Attach a document to an order by URL and hash."`
+	Link         ordersLinkCmd       `cmd:"" help:"Link an order to its carrier order, or to the order it was split from."`
+	PortOut      ordersPortOutCmd    `cmd:"" help:"Record a port-out request and its response deadline."`
+	Refuse       ordersRefuseCmd     `cmd:"" help:"Reject a port-out request."`
+	Release      ordersReleaseCmd    `cmd:"" help:"Approve a port-out request. The two-person rule applies as it does for arming."`
+	Import       ordersImportCmd     `cmd:"" help:"Import a port order from a carrier, plan a cutover for its FOC date, and keep both in sync."`
+	Delete       ordersDeleteCmd     `cmd:"" help:"Delete an order that was created by mistake, along with its cutovers."`
 }
 
 type ordersDeleteCmd struct {

@@ -152,9 +152,9 @@ func drawDetails(p *paper, o *admin.Order) {
 		if m.Problem != "" {
 			shade = bad
 		}
-		rows = append(rows, []any{m.Message, cell{strings.TrimSpace(m.State + " " + m.Problem), shade}, instant(at), m.To})
+		rows = append(rows, []any{m.Message, m.Channel, cell{strings.TrimSpace(m.State + " " + m.Problem), shade}, instant(at), m.To})
 	}
-	section(p, []string{"NOTIFICATION", "STATE", "SINCE", "TO"}, rows)
+	section(p, []string{"NOTIFICATION", "CHANNEL", "STATE", "SINCE", "TO"}, rows)
 	rows = nil
 	for _, c := range d.Comments {
 		rows = append(rows, []any{instant(c.At), c.By, c.Text})

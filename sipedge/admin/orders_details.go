@@ -17,13 +17,15 @@ type DetailsDesk interface {
 // OrderMessage is one message to the customer of an order.
 type OrderMessage struct {
 	Message string     `json:"message" enum:"sign,submitted,date,refused,done"`
-	State   string     `json:"state" enum:"waiting,taken,dropped" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date."`
+	State   string     `json:"state" enum:"waiting,taken,dropped,failed" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: the mail server rejected it permanently."`
 	Made    time.Time  `json:"made"`
 	Taken   *time.Time `json:"taken,omitempty" doc:"When the message was delivered."`
 	To      string     `json:"to,omitempty"`
 	Due     *time.Time `json:"due,omitempty" doc:"The port date given in the message."`
 	Tries   int        `json:"tries"`
-	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried until it succeeds."`
+	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried while the state is waiting."`
+	Channel string     `json:"channel,omitempty" enum:"email,webhook" doc:"Each channel has its own entry for a message."`
+	By      string     `json:"by,omitempty" doc:"The operator who resent the message."`
 }
 
 type detailsAdded struct {

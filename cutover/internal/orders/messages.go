@@ -1,208 +1,249 @@
 package orders
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/email"
 	"github.com/speakops/sipedge/cutover/internal/webhook"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 )
 
+// Channels by which messages reach customers.
 const (
-	messagesKind   = "messages"
-	deliverTimeout = 5 * time.Second // shorter than a lease
-	firstBackoff   = 2 * time.Second
-	maxBackoff     = 10 * time.Minute
+	ByEmail   = "email"
+	ByWebhook = "webhook"
 )
 
-// Outbox holds the sent and unsent messages to the customer of one order.
-type Outbox struct {
-	Messages []order.Message `json:"messages"`
-	// OrderRevision is the document revision of the order that they were last derived from. It
-	// keeps an edge with an older read from undoing that.
-	OrderRevision uint64 `json:"order"`
+// Codes of errors about customer messages.
+const (
+	NoMessage   Code = "no_message"   // the order's state has no such message
+	MessagesOff Code = "messages_off" // no channel can reach the contact
+)
+
+const webhookTimeout = 5 * time.Second
+
+// MessageConfig configures a Messenger. The zero value sends nothing.
+type MessageConfig struct {
+	WebhookURL    string
+	WebhookSecret []byte
+	SMTP          *email.Config
+	Templates     map[string]string // by kind of message; others use the default text
+	Company       string
+	StatusURL     string // the base of links to the status page; empty for none
 }
 
-// pending returns the index of the next message to send, or -1.
-func (b *Outbox) pending() int {
-	return slices.IndexFunc(b.Messages, func(m order.Message) bool { return m.Waits() })
-}
-
-// finished reports that the last message of a port was handled. Until then the outbox stays open,
-// so that the final message is queued even if the edge that closed the order crashed.
-func (b *Outbox) finished() bool {
-	last := len(b.Messages) - 1
-	return last < 0 || b.pending() < 0 && (b.Messages[last].Past || b.Messages[last].Kind == order.PortIsDone)
-}
-
-// Delivery is the body of the webhook that carries a message.
-type Delivery struct {
-	ID       string    `json:"id"` // the same for each attempt
-	Order    string    `json:"order"`
-	Customer string    `json:"customer_assignment"`
-	Message  string    `json:"message"` // sign, submitted, date, refused, done
-	At       time.Time `json:"at"`
-	To       string    `json:"to"`
-	Name     string    `json:"name,omitempty"`
-	Subject  string    `json:"subject"`
-	Text     string    `json:"text"`
-	Due      time.Time `json:"due,omitzero"`
-	Until    time.Time `json:"until,omitzero"`
-	Reason   string    `json:"reason,omitempty"`
-}
-
-// Messenger notifies customers about their orders through a webhook.
+// Messenger notifies customers about their orders, and owns the links to their status pages.
 type Messenger struct {
-	messages *docstore.Collection[Outbox]
+	channels []*channel
+	links    statusLinks
 	orders   docstore.Reader[OrderData]
 	details  docstore.Reader[order.Details]
 	now      func() time.Time
-	endpoint atomic.Pointer[endpoint] // nil if none is configured
+	log      *docstore.Log
+	settings atomic.Pointer[settings]
 }
 
-type endpoint struct {
-	receiver  *webhook.Receiver
-	templates *order.Letters
+// settings is a MessageConfig that is ready for use.
+type settings struct {
+	transports map[string]func(context.Context, *Delivery) error // by channel
+	receiver   *webhook.Receiver                                 // may be nil
+	templates  *order.Letters
+	company    string
+	statusURL  string
 }
 
 func newMessenger(store *docstore.Store, orders docstore.Reader[OrderData], details docstore.Reader[order.Details]) *Messenger {
-	return &Messenger{messages: docstore.Claim(store, messagesKind, (*Outbox).finished).PartOf(OrderKind), orders: orders, details: details, now: store.Now}
+	// Earlier releases rewrite documents of the kind "messages" without the fields that they do not
+	// know, so everything newer has a kind of its own.
+	m := &Messenger{channels: []*channel{newChannel(store, ByEmail, "customer_emails"), newChannel(store, ByWebhook, "messages")},
+		links: newStatusLinks(store), orders: orders, details: details, now: store.Now, log: store.Log()}
+	_ = m.Configure(MessageConfig{}) // the zero value is valid
+	return m
 }
 
-// Outboxes returns read access to the messages, by order.
-func (m *Messenger) Outboxes() docstore.Reader[Outbox] { return m.messages.Reader() }
-
-// Configure replaces the webhook; an empty url turns messages off. templates override the default
-// text by kind of message. On error, the old configuration stays.
-func (m *Messenger) Configure(url string, secret []byte, templates map[string]string) error {
-	var next *endpoint
-	if url != "" {
-		own := map[order.MessageKind]string{}
-		for kind, text := range templates {
-			own[order.MessageKind(kind)] = text
-		}
-		letters, err := order.NewLetters(own)
-		if err != nil {
-			return fmt.Errorf("messages to customers: %w", err)
-		}
-		next = &endpoint{webhook.New(url, secret, deliverTimeout), letters}
+// Configure replaces the configuration. On error, the old one stays.
+func (m *Messenger) Configure(c MessageConfig) error {
+	own := map[order.MessageKind]string{}
+	for kind, text := range c.Templates {
+		own[order.MessageKind(kind)] = text
 	}
-	if old := m.endpoint.Swap(next); old != nil {
+	templates, err := order.NewLetters(own)
+	if err != nil {
+		return fmt.Errorf("customer message templates: %w", err)
+	}
+	s := &settings{transports: map[string]func(context.Context, *Delivery) error{}, templates: templates, company: c.Company, statusURL: strings.TrimRight(c.StatusURL, "/")}
+	if c.SMTP != nil {
+		sender, err := email.New(*c.SMTP)
+		if err != nil {
+			return fmt.Errorf("customer email: %w", err)
+		}
+		s.transports[ByEmail] = func(ctx context.Context, d *Delivery) error {
+			return sender.Send(ctx, email.Message{ID: d.ID + "/" + d.To, To: d.To, Name: d.Name, Subject: d.Subject, Text: d.Text})
+		}
+	}
+	if c.WebhookURL != "" {
+		s.receiver = webhook.New(c.WebhookURL, c.WebhookSecret, webhookTimeout)
+		s.transports[ByWebhook] = func(ctx context.Context, d *Delivery) error {
+			body, err := json.Marshal(d)
+			if err != nil {
+				return err
+			}
+			return s.receiver.Post(ctx, d.ID, body)
+		}
+	}
+	if old := m.settings.Swap(s); old != nil && old.receiver != nil {
 		old.receiver.Close()
 	}
 	return nil
 }
 
-// Enabled reports whether a webhook is configured.
-func (m *Messenger) Enabled() bool { return m.endpoint.Load() != nil }
-
-// Worker returns the job that delivers messages.
-func (m *Messenger) Worker() docstore.Worker {
-	return docstore.Worker{Name: "send customer messages", Lease: "messages", On: []string{OrderKind, detailsKind, messagesKind},
-		Enabled: m.Enabled, Run: m.Deliver}
+// reaches reports whether a channel is configured and can deliver to the contact in d. A webhook's
+// receiver may also accept phone numbers.
+func (s *settings) reaches(channel string, d *order.Details) bool {
+	return s.transports[channel] != nil && d.Contact != nil && d.Contact.Address != "" && (channel != ByEmail || email.ValidAddress(d.Contact.Address))
 }
 
-func hasContact(d *order.Details) bool { return d.Contact != nil && d.Contact.Address != "" }
+func (s *settings) render(o *order.Order, d *order.Details, msg *order.Message, link string) (body Delivery, err error) {
+	// An order that is recreated after its deletion numbers its messages from 1 again. The creation
+	// time keeps receivers from dropping those as duplicates.
+	body = Delivery{ID: fmt.Sprintf("%s/%d/%d", o.ID, msg.Number, msg.Made.Unix()), Order: string(o.ID), Customer: string(o.CustomerAssignment),
+		Message: string(msg.Kind), At: msg.Made, Due: msg.Due.UTC, Until: msg.Until.UTC, Reason: msg.Reason, Link: link}
+	if d.Contact != nil {
+		body.To, body.Name = d.Contact.Address, d.Contact.Name
+	}
+	body.Subject, body.Text, err = s.templates.WriteFrom(order.Sender{Company: s.company, Link: link}, msg, o, d)
+	return body, err
+}
 
-// queue derives the messages that o calls for. It runs after each event, so that no state is
-// skipped.
-func (m *Messenger) queue(ctx context.Context, o Order) (box docstore.Doc[Outbox], err error) {
-	if m.endpoint.Load() == nil {
-		return box, nil
-	}
-	if d, err := m.details.Get(ctx, o.ID); err != nil || !hasContact(&d.Value) {
-		return box, err
-	}
-	return m.messages.Update(ctx, o.ID, func(box *docstore.Doc[Outbox]) (ledger.Note, error) {
-		next := o.Value.Order.Messages(box.Value.Messages, m.now())
-		if box.Value.OrderRevision > uint64(o.Revision) || slices.Equal(next, box.Value.Messages) {
-			return ledger.Note{}, docstore.ErrUnchanged
+// Enabled reports whether any channel is configured.
+func (m *Messenger) Enabled() bool { return len(m.settings.Load().transports) > 0 }
+
+// Channels returns the configured channels that can reach the contact in d.
+func (m *Messenger) Channels(d *order.Details) (names []string) {
+	for _, c := range m.channels {
+		if m.settings.Load().reaches(c.name, d) {
+			names = append(names, c.name)
 		}
-		box.Value = Outbox{next, uint64(o.Revision)}
-		return ledger.Note{}, nil
-	})
+	}
+	return names
 }
 
-// Deliver sends the next message of each order. It stops at the first failure, because the receiver
-// may be down.
-func (m *Messenger) Deliver(ctx context.Context, pass *docstore.Pass) error {
-	open, err := m.orders.Open(ctx)
-	unfinished, err2 := m.messages.Open(ctx)
-	if err = cmp.Or(err, err2); err != nil {
+// ChannelMessage is a message on one channel.
+type ChannelMessage struct {
+	order.Message
+	Channel string
+}
+
+// History returns the sent and unsent messages of an order on all channels, oldest first.
+func (m *Messenger) History(ctx context.Context, id string) (all []ChannelMessage, err error) {
+	for _, c := range m.channels {
+		box, err := c.outboxes.Get(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		for _, msg := range box.Value.Messages {
+			all = append(all, ChannelMessage{msg, c.name})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b ChannelMessage) int { return a.Made.Compare(b.Made) })
+	return all, nil
+}
+
+// portIn returns an order with its details. Only a port-in has messages and a status page.
+func (m *Messenger) portIn(ctx context.Context, id string) (Order, *order.Details, error) {
+	o, err := m.orders.Get(ctx, id)
+	switch {
+	case err != nil:
+		return o, nil, err
+	case !o.Exists():
+		return o, nil, errUnknownOrder(id)
+	case o.Value.Order.Kind != order.PortIn:
+		return o, nil, Errorf(Refused, "order %s is not a port-in, so it has no customer messages or status page", id)
+	}
+	d, err := m.details.Get(ctx, id)
+	return o, &d.Value, err
+}
+
+// Preview is a message that was rendered without being sent.
+type Preview struct {
+	Delivery
+	Current  bool // it can be resent
+	Channels []string
+}
+
+// Preview renders a kind of message for an order, or the current one if kind is empty.
+func (m *Messenger) Preview(ctx context.Context, id string, kind order.MessageKind) (Preview, error) {
+	doc, d, err := m.portIn(ctx, id)
+	if err != nil {
+		return Preview{}, err
+	}
+	s, o := m.settings.Load(), &doc.Value.Order
+	msg := o.CurrentMessage()
+	current := kind == "" || kind == msg.Kind
+	switch {
+	case current && msg.Kind != "":
+	case current:
+		return Preview{}, Errorf(NoMessage, "order %s has no message for its current state", id)
+	case kind == order.WasRefused:
+		return Preview{}, Errorf(NoMessage, "cannot preview the refused message: order %s has no open rejection", id)
+	case kind == order.DateIs && o.FOC == nil:
+		return Preview{}, Errorf(NoMessage, "cannot preview the date message: order %s has no FOC date", id)
+	default:
+		if msg = (order.Message{Kind: kind}); kind == order.DateIs {
+			msg.Due, msg.Until = o.FOC.Due, o.FOC.Until
+		}
+	}
+	link, err := m.links.get(ctx, o, s.statusURL)
+	if err != nil {
+		return Preview{}, err
+	}
+	if link.State == LinkNone {
+		link.URL = s.statusURL + linkPlaceholder
+	}
+	body, err := s.render(o, d, &msg, link.URL)
+	return Preview{body, current, m.Channels(d)}, err
+}
+
+// Resend queues the current message of an order again, on one channel or, if only is empty, on all
+// that reach the contact. kind must name that message, so that the operator sends what they saw.
+func (m *Messenger) Resend(ctx context.Context, who, id string, kind order.MessageKind, only string) error {
+	doc, d, err := m.portIn(ctx, id)
+	if err != nil {
 		return err
 	}
-	ids := slices.Compact(slices.Sorted(slices.Values(append(docstore.IDs(open), docstore.IDs(unfinished)...))))
-	orders, err := m.orders.Lookup(ctx, ids)
-	details, err2 := m.details.Lookup(ctx, ids)
-	boxes, err3 := m.messages.Lookup(ctx, ids)
-	if err = cmp.Or(err, err2, err3); err != nil {
-		return err
+	o, channels := &doc.Value.Order, m.Channels(d)
+	switch current := o.CurrentMessage().Kind; {
+	case current == "":
+		return Errorf(NoMessage, "order %s has no message for its current state", id)
+	case current != kind:
+		return Errorf(NoMessage, "cannot resend the %s message: the current message of order %s is %s", kind, id, current)
+	case d.Contact == nil || d.Contact.Address == "":
+		return Errorf(MessagesOff, "order %s has no contact; add one with cutoverctl orders contact %s ADDRESS", id, id)
+	case len(channels) == 0 || only != "" && !slices.Contains(channels, only):
+		return Errorf(MessagesOff, "cannot reach the contact of order %s; email requires customers.smtp and an email address, and the webhook requires customers.webhook", id)
 	}
-	var queueErr error
-	for i, box := range boxes {
-		o, sent := &orders[i].Value.Order, box.Value.Messages
-		if !orders[i].Exists() || !hasContact(&details[i].Value) || len(sent) == 0 && Closed(o) {
+	for _, c := range m.channels {
+		if !slices.Contains(channels, c.name) || only != "" && only != c.name {
 			continue
 		}
-		if !slices.Equal(o.Messages(sent, m.now()), sent) { // a contact was added, or an edge crashed
-			if box, err = m.queue(ctx, orders[i]); err != nil {
-				queueErr = cmp.Or(queueErr, err)
-				continue
+		_, err := c.outboxes.Update(ctx, id, func(box *docstore.Doc[Outbox]) (ledger.Note, error) {
+			if box.Value.OrderRevision > uint64(doc.Revision) {
+				return ledger.Note{}, Errorf(Conflict, "order %s just changed; preview the message again", id)
 			}
-		}
-		next := box.Value.pending()
-		if next < 0 || !pass.Due(box.Value.Messages[next].Next, m.now()) {
-			continue
-		}
-		if !pass.Held(ctx) {
-			return nil
-		}
-		if err := m.send(ctx, o, &details[i].Value, box.Value.Messages[next]); err != nil {
+			box.Value = Outbox{o.Resend(box.Value.Messages, who, m.now()), uint64(doc.Revision)}
+			return ledger.Note{Kind: "customer_message_resent", Who: who, Order: id, Detail: docstore.Detail(docstore.Fields{"message": kind, "channel": c.name})}, nil
+		})
+		if err != nil {
 			return err
 		}
 	}
-	return queueErr
-}
-
-// send posts one message and records the result.
-func (m *Messenger) send(ctx context.Context, o *order.Order, d *order.Details, msg order.Message) (err error) {
-	to := m.endpoint.Load()
-	if to == nil {
-		return nil
-	}
-	// An order that is recreated after its deletion numbers its messages from 1 again. The creation
-	// time keeps receivers from dropping those as duplicates.
-	body := Delivery{ID: fmt.Sprintf("%s/%d/%d", o.ID, msg.Number, msg.Made.Unix()), Order: string(o.ID), Customer: string(o.CustomerAssignment),
-		Message: string(msg.Kind), At: msg.Made, To: d.Contact.Address, Name: d.Contact.Name, Due: msg.Due.UTC, Until: msg.Until.UTC, Reason: msg.Reason}
-	if body.Subject, body.Text, err = to.templates.Write(&msg, o, d); err == nil {
-		var text []byte
-		if text, err = json.Marshal(body); err == nil {
-			err = to.receiver.Post(ctx, body.ID, text)
-		}
-	}
-	if ctx.Err() != nil {
-		return nil // this edge is stopping; the next one sends it
-	}
-	_, saveErr := m.messages.Update(ctx, string(o.ID), func(box *docstore.Doc[Outbox]) (ledger.Note, error) {
-		i := slices.IndexFunc(box.Value.Messages, func(other order.Message) bool { return other.Number == msg.Number })
-		if i < 0 {
-			return ledger.Note{}, docstore.ErrUnchanged // the order was deleted
-		}
-		box.Value.Messages = slices.Clone(box.Value.Messages)
-		msg := &box.Value.Messages[i]
-		if msg.Tries++; err != nil {
-			msg.Problem, msg.Next = fmt.Sprintf("%.300s", err), m.now().Add(min(firstBackoff<<min(msg.Tries-1, 20), maxBackoff))
-			return ledger.Note{}, nil
-		}
-		msg.Taken, msg.To, msg.Problem, msg.Next = m.now(), body.To, "", time.Time{}
-		return ledger.Note{Kind: "customer_told", Who: docstore.System, Order: box.ID, Detail: docstore.Detail(docstore.Fields{"message": msg.Kind, "subject": body.Subject})}, nil
-	})
-	return cmp.Or(err, saveErr)
+	return nil
 }

@@ -182,7 +182,7 @@ func (s *Service) announce(ctx context.Context, o Order, of cutover.ID, effects 
 		}
 		s.log.Failure("cannot publish event", s.journal.Publish(ctx, what, "order/"+o.ID+"/"+what+"/"+o.Revision.String(), note), "kind", what)
 	}
-	_, err := s.messenger.queue(ctx, o)
+	err := s.messenger.queue(ctx, o)
 	s.log.Failure("cannot queue customer message", err, "order", o.ID)
 }
 

@@ -39,14 +39,6 @@ func untested(r *order.Rehearsal) string {
 	return strings.Join(edges, ", ") + " placed no test call: " + reason
 }
 
-// undeliverable returns a notice if an order has a contact and no message can be sent to it.
-func (f Office) undeliverable(d *order.Details) []admin.Notice {
-	if d.Contact == nil || d.Contact.Address == "" || f.orders.Messenger().Enabled() {
-		return nil
-	}
-	return []admin.Notice{{Name: "messages_off", Text: "no messages are sent to this contact until customers.webhook is set in the edge's configuration"}}
-}
-
 // cancellation returns a notice if the event that turned before into after canceled an armed
 // cutover.
 func cancellation(before, after *order.Order) []admin.Notice {

@@ -104,7 +104,7 @@ func TestAContactWithoutAWebhookIsReported(t *testing.T) {
 	if h.must(err); len(o.Notices) != 1 || o.Notices[0].Name != "messages_off" {
 		t.Errorf("without a webhook: %+v", o.Notices)
 	}
-	h.must(h.orders.Messenger().Configure("http://127.0.0.1:1/unused", nil, nil))
+	h.must(h.SetMessages(Messages{URL: "http://127.0.0.1:1/unused"}))
 	o, err = h.Order(t.Context(), "o-1")
 	if h.must(err); len(o.Notices) > 0 {
 		t.Errorf("with a webhook: %+v", o.Notices)

@@ -151,7 +151,7 @@ func TestCustomersAreTold(t *testing.T) {
 	if want := []string{"sign taken", "submitted taken", "date dropped", "date taken"}; !slices.Equal(states, want) {
 		t.Errorf("the order has %q", states)
 	}
-	if last := m.got[2]; last.To != "ann@example.com" || !strings.Contains(last.Text, "Wednesday, 13 March 2030, 10:00 (America/Chicago)") || last.ID != fmt.Sprintf("o-1/4/%d", last.At.Unix()) {
+	if last := m.got[2]; last.To != "ann@example.com" || !strings.Contains(last.Text, "Wednesday, March 13, 2030, 10:00 AM Central Time") || last.ID != fmt.Sprintf("o-1/4/%d", last.At.Unix()) {
 		t.Errorf("%+v", last)
 	}
 	if len(m.wrong) > 0 {
@@ -185,7 +185,7 @@ func TestMessagesOfAnOrderThatIsOverAreBroughtUpToDate(t *testing.T) {
 			_, err = h.db.messages.write(t.Context(), all, orders.Outbox{Messages: made, OrderRevision: uint64(p.Revision) - 1}, ledger.Note{})
 			h.must(err)
 			for range 3 {
-				h.must(h.orders.Messenger().Deliver(t.Context(), &docstore.Pass{}))
+				h.deliver()
 			}
 		}
 		h.must(h.SetMessages(Messages{URL: to.URL, Secret: []byte("between us")}))

@@ -21,7 +21,7 @@ import (
 
 // Lasting are the kinds of documents that every edge copies to its disk and that a backup holds.
 // Orders come last, so that a restored order finds its plan.
-var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "customer_accounts", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "lookup_surveys", "orders"}
+var Lasting = []string{"plans", "approvals", "rehearsals", "tallies", "settlings", "customer_accounts", "port_outs", "activations", "carrier_orders", "watches", "order_details", "messages", "customer_emails", "status_links", "lookup_surveys", "orders"}
 
 // Office is the porting service of one edge. It is safe for concurrent use.
 type Office struct {
@@ -112,9 +112,9 @@ func (f *Office) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	wg.Go(func() { f.carriers.FetchNotified(ctx) })
-	return f.store.Run(ctx, append(f.lookups.Workers(),
+	return f.store.Run(ctx, append(append(f.lookups.Workers(), f.orders.Messenger().Workers()...),
 		f.store.Copier(f.opts.Runner, Lasting), f.journalWorker(),
-		f.rehearser.Worker(), f.orders.Messenger().Worker(),
+		f.rehearser.Worker(),
 		f.sweeper.Worker(), f.settler.Worker(),
 		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(), f.preflight.Worker(),
 		f.portOuts.Worker(),
@@ -124,7 +124,7 @@ func (f *Office) Run(ctx context.Context) error {
 // Resources returns what the office adds to the admin API.
 func (f *Office) Resources() []admin.Resource {
 	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
-		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f), admin.LookupsBy(f)}
+		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f), admin.LookupsBy(f), admin.CustomerMessagesBy(f)}
 }
 
 // Adjust changes Options.SecondPerson and Options.SettleGrace.
@@ -141,11 +141,6 @@ func (f Office) SetCarriers(all []Carrier) error {
 		configs[i] = carriersync.AccountConfig(all[i])
 	}
 	return f.accounts.Set(configs)
-}
-
-// SetMessages replaces Options.Messages. On error, the old ones stay.
-func (f Office) SetMessages(next Messages) error {
-	return f.orders.Messenger().Configure(next.URL, next.Secret, next.Letters)
 }
 
 func person(p admin.Person) order.Person {

@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"crypto/tls"
 	"log/slog"
 	"time"
 
@@ -93,9 +94,24 @@ type Carrier struct {
 
 // Messages configures the notifications of customers about their orders.
 type Messages struct {
-	URL     string            // of the webhook; empty turns them off
+	URL     string            // of the webhook; empty for none
 	Secret  []byte            // signs them
 	Letters map[string]string // templates by kind of message; others use the default
+
+	SMTP      *SMTP  // nil: no email is sent
+	Company   string // the name that customers see (the order's gaining provider)
+	StatusURL string // where StatusPages is reachable; empty: messages have no link
+}
+
+// SMTP configures the mail server that relays messages to customers.
+type SMTP struct {
+	Address  string      // host:port
+	Security string      // starttls, tls or none (starttls)
+	TLS      *tls.Config // (the system's roots)
+	Username string      // with Password (no authentication)
+	Password string
+	From     string
+	ReplyTo  string // (none)
 }
 
 // CarrierCaller places test calls that leave through a carrier and return to the public number.

@@ -48,9 +48,9 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 	link, err := f.links.Reader().Get(ctx, id)
 	details, detailsErr := f.orders.Details().Get(ctx, id)
 	allDetails, partsErr := f.orders.Details().All(ctx)
-	outbox, outboxErr := f.orders.Messenger().Outboxes().Get(ctx, id)
+	messages, messagesErr := f.orders.Messenger().History(ctx, id)
 	request, requestErr := f.portOuts.Requests().Get(ctx, id)
-	if err = cmp.Or(err, detailsErr, partsErr, outboxErr, requestErr); err != nil {
+	if err = cmp.Or(err, detailsErr, partsErr, messagesErr, requestErr); err != nil {
 		return view, problem(err)
 	}
 	if view.Details = &details.Value; o.Kind == order.PortIn {
@@ -61,8 +61,8 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 			view.Parts = append(view.Parts, allDetails[i].ID)
 		}
 	}
-	for i := range outbox.Value.Messages {
-		view.Messages = append(view.Messages, messageView(&outbox.Value.Messages[i]))
+	for i := range messages {
+		view.Messages = append(view.Messages, messageView(&messages[i]))
 	}
 	if view.PortOut = portOutView(request, f.store.Now()); view.PortOut != nil && request.Value.Answer == nil {
 		view.PortOut.Reasons = request.Value.Accepts()
@@ -76,7 +76,7 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 			view.Details.AtCarrier = &order.CarrierLink{Carrier: l.Carrier, ID: l.ID, SupportKey: l.Key, URL: l.Page}
 		}
 	}
-	view.Notices = f.undeliverable(&details.Value)
+	view.Notices = f.undeliverable(id, &details.Value, messages)
 	if view.Document, err = order.Encode(*o); err != nil {
 		return view, err
 	}
@@ -112,16 +112,6 @@ func orderView(o *order.Order) admin.Order {
 	}
 	if o.Live != nil {
 		view.Cutover, view.Phase = string(o.Live.Cutover), string(o.Live.Phase)
-	}
-	return view
-}
-
-func messageView(m *order.Message) admin.OrderMessage {
-	view := admin.OrderMessage{Message: string(m.Kind), Made: m.Made, To: m.To, State: "waiting", Tries: m.Tries, Problem: m.Problem, Taken: optional(m.Taken), Due: optional(m.Due.UTC)}
-	if view.Taken != nil {
-		view.State = "taken"
-	} else if m.Dropped {
-		view.State = "dropped"
 	}
 	return view
 }

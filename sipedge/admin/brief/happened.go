@@ -48,6 +48,11 @@ var happened = map[string]struct{ text, class string }{
 	"foc_received":          {"recorded the FOC date", ""},
 	"cutover_deleted":       {"deleted the cutover", "warn"},
 	"declared_off":          {"declared an edge off", "warn"},
+
+	"customer_message_failed": {"The mail server rejected an email to the customer", "bad"},
+	"customer_message_resent": {"resent a message to the customer", ""},
+	"status_link_created":     {"created a link to the customer's status page", ""},
+	"status_link_revoked":     {"revoked the link to the customer's status page", "warn"},
 }
 
 // machines are who did what no person did.

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cmd/sipedge/internal/demo"
-	"github.com/speakops/sipedge/configs"
 )
 
 // Connections to the webhook listener cannot exhaust file descriptors.
@@ -21,11 +20,9 @@ func TestWebhookConnectionsAreBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg := &configs.Edge{}
-	cfg.Carriers.Listen = at
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- serveCarriers(ctx, cfg, http.NotFoundHandler(), slog.New(slog.DiscardHandler)) }()
+	go func() { done <- servePublic(ctx, at, nil, http.NotFoundHandler(), slog.New(slog.DiscardHandler)) }()
 	defer func() {
 		stop()
 		if err := <-done; err != nil {

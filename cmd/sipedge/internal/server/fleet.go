@@ -2,9 +2,7 @@ package server
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -193,18 +191,4 @@ func journalWebhooks(cfg *configs.Edge) []runner.Webhook {
 		all = append(all, h)
 	}
 	return all
-}
-
-// customerMessages loads the settings and templates of customer notifications.
-func customerMessages(cfg *configs.Edge) (office.Messages, error) {
-	c := &cfg.Customers
-	m := office.Messages{URL: c.Webhook.URL, Secret: []byte(c.Webhook.Secret.Reveal()), Letters: map[string]string{}}
-	for kind, file := range c.Templates {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			return m, fmt.Errorf("customers.templates.%s: %w", kind, err)
-		}
-		m.Letters[kind] = string(text)
-	}
-	return m, nil
 }

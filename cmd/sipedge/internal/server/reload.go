@@ -29,6 +29,7 @@ var restartKeys = []string{
 	"edge.id", "edge.data_dir", "redis", "numbers.snapshot_every", "clock.max_error", "clock.sample_every",
 	"cutover.lead", "cutover.guard", "cutover.prepare_timeout", "cutover.init", "carriers.listen", "carriers.tls", "carriers.poll", "limits.conns", "admin.listen", "admin.insecure", "admin.oidc",
 	"telemetry.log.format", "telemetry.log.mask_numbers", "telemetry.prometheus", "telemetry.otlp", "telemetry.hep", "telemetry.ladders", "records",
+	"customers.status_page.listen", "customers.status_page.tls",
 }
 
 // reloader applies a new configuration entirely or not at all. Keys in restartKeys keep their

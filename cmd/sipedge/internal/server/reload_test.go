@@ -28,7 +28,8 @@ var reloadKeys = []string{
 	"cutover.test_trunk", "cutover.test_carrier", "cutover.settle_grace", "cutover.preflight", "cutover.accepted_warnings", "cutover.require_second_person", "cutover.override_max", "cutover.webhooks",
 	"limits.setup_deadline", "limits.max_call_duration", "limits.per_number", "limits.per_caller", "limits.blocked_callers", "limits.unknown_source", "limits.per_source", "limits.per_source_conns", "limits.overload", "limits.shared",
 	"media.address", "media.address6", "media.bind", "media.ports", "media.inactivity", "media.on_inactivity", "media.drain_timeout", "media.realtime",
-	"admin.tokens", "admin.tls", "telemetry.log.level", "carriers.accounts", "lookups", "customers",
+	"admin.tokens", "admin.tls", "telemetry.log.level", "carriers.accounts", "lookups",
+	"customers.webhook", "customers.templates", "customers.company", "customers.smtp", "customers.status_page.url",
 }
 
 // Every configuration key must be declared as reloadable or as needing a restart.

@@ -186,7 +186,12 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error { return everySecond(background, log, "publish access settings", member.access.Publish) })
 	g.Go(func() error { return relay.Run(background) })
 	g.Go(func() error { return member.office.Run(background) })
-	g.Go(func() error { return serveCarriers(background, cfg, member.office.CarrierHooks(), log) })
+	g.Go(func() error {
+		return servePublic(background, cfg.Carriers.Listen, cfg.Carriers.TLS, member.office.CarrierHooks(), log)
+	})
+	g.Go(func() error {
+		return servePublic(background, cfg.Customers.StatusPage.Listen, cfg.Customers.StatusPage.TLS, member.office.StatusPages(), log)
+	})
 	g.Go(func() error { return reloader.reloadOnSignal(background) })
 	g.Go(func() error { return limits.Run(background, edge.Doors) })
 	g.Go(func() error { return handOverOnSignal(background, edge, stopServing) })
