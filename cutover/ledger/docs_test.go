@@ -253,7 +253,7 @@ func TestFullStoreRefusesWholeSteps(t *testing.T) {
 		"list":  func() error { return l.PutList(ctx, numbers(t, 0, 10)) },
 	} {
 		var away *feed.AwayError
-		if err := do(); !errors.As(err, &away) || !strings.Contains(err.Error(), "memory is full") {
+		if err := do(); !errors.As(err, &away) || !strings.Contains(err.Error(), "out of memory") {
 			t.Errorf("%s: %v", step, err)
 		}
 	}
@@ -378,7 +378,7 @@ func TestAStoreThatDoesNotSayWhichItIs(t *testing.T) {
 			t.Errorf("%q: %v", says, err)
 			continue
 		}
-		for _, part := range []string{s.Addr(), "scripts may not ask it INFO replication", "Redis Cloud and Redis Software", "use a Redis or Valkey server of your own", "+info"} {
+		for _, part := range []string{s.Addr(), "scripts cannot run INFO replication", "Redis Cloud and Redis Software", "use a self-managed Redis or Valkey server", "+info"} {
 			if !strings.Contains(err.Error(), part) {
 				t.Errorf("%q: not said: %s\n%v", says, part, err)
 			}
@@ -393,7 +393,7 @@ func TestAStoreThatDoesNotSayWhichItIs(t *testing.T) {
 	if err := admin.Do(ctx, "ACL", "SETUSER", "sipedge-edge", "-info").Err(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := open(t, rdb, Options{}).Status(ctx); err == nil || !strings.Contains(err.Error(), "grant it +info") {
+	if _, err := open(t, rdb, Options{}).Status(ctx); err == nil || !strings.Contains(err.Error(), "grant this user +info") {
 		t.Errorf("a user without +info: %v", err)
 	}
 }

@@ -73,10 +73,14 @@ func (o *Order) lacks(all ...prerequisite) string {
 			missing = append(missing, fmt.Sprintf("%s (cutoverctl orders "+p.command+")", p.name, o.ID))
 		}
 	}
-	if missing == nil {
+	switch last := len(missing) - 1; last {
+	case -1:
 		return ""
+	case 0:
+		return "it still needs " + missing[0]
+	default:
+		return "it still needs " + strings.Join(missing[:last], ", ") + " and " + missing[last]
 	}
-	return "it still needs " + strings.Join(missing, " and ")
 }
 
 // actions words events for "cannot ... order ID".

@@ -88,7 +88,7 @@ func TestJSONIsStrict(t *testing.T) {
 		`{"id":1,"kind":"port","numbers":["+1202555010","(202) 555-0100",12025550101,"+12025550105 - +12025550102"],"revision":"x",
 			"loa":{"version":"1","signed":"yesterday"},"foc":{"due":"2026-03-08T02:30 America/Chicago"},"live":null}`: {
 			`line 1: id: "1" is not a string; put it in quotes`, `line 1: kind: "port" is not a valid value; use one of: port_in, port_out`,
-			`line 1: numbers[1]: "(202) 555-0100" is a national number, and its country is not known`, `line 1: numbers[2]: expected a phone number in quotes`,
+			`line 1: numbers[1]: "(202) 555-0100" is a national number with no country specified`, `line 1: numbers[2]: expected a phone number in quotes`,
 			`line 1: numbers[3]: the range "+12025550105 - +12025550102" is reversed`, `line 1: revision: expected a number or a boolean`,
 			`line 2: loa.signed: "yesterday" is not a valid timestamp`, `line 2: foc.due: clocks in America/Chicago skip`, `line 2: live: no value`,
 		},
@@ -124,12 +124,12 @@ func TestBounds(t *testing.T) {
 		"note: 1001 bytes exceed":                                        func(o *Order, p *Plan) { o.Note = long },
 		"id: 65 characters exceed":                                       func(o *Order, p *Plan) { o.ID = ID(long[:65]) },
 		`losing_provider: "a\ab" contains an unprintable character`:      func(o *Order, p *Plan) { o.LosingProvider = "a\ab" },
-		`losing_provider: "#N/A" is an error of a spreadsheet`:           func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
+		`losing_provider: "#N/A" is a spreadsheet error value`:           func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
 		"gaining_provider: north is also the losing provider":            func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
 		"number_type: missing":                                           func(o *Order, p *Plan) { o.NumberType = 0 },
 		"new_billing_number: a full port leaves no numbers behind":       func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
 		"new_billing_number: +12025550101 is being ported by this order": func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
-		"checklist.e911: \"perhaps\" is not a valid value":                       func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
+		"checklist.e911: \"perhaps\" is not a valid value":               func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
 		"foc.until: must be later than the FOC time":                     func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
 		"exceptions[1].kind: duplicate": func(o *Order, p *Plan) {
 			e := Exception{Kind: JeopardyOf, Reason: "x"}
@@ -344,7 +344,7 @@ func TestNumbersOfAnOrderAsPeopleWriteThem(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		`order: { id: o, numbers: [ 1.20256E+10 ], ` + rest:                                                   "its last digits are lost; format the spreadsheet column as text",
+		`order: { id: o, numbers: [ 1.20256E+10 ], ` + rest:                                                   "last digits were rounded or hidden by a spreadsheet; format the spreadsheet column as text",
 		`order: { id: o, numbers: [ "+12022000000 - +12022099999", "+12025550110", "+12025550111" ], ` + rest: `order.numbers[1]: exceeds the limit of 100000 numbers per order; split them into several orders`,
 		`order: { id: o, billing_number: "+12025550110-12", numbers: [ 1 ], ` + rest:                          `order.billing_number: "+12025550110-12" is a range; use a single number`,
 		`order: { id: o, numbers: [ (202) 555-0110 ], ` + rest:                                                `use the form "+12025550100", or add country: US at the top of the file`,
@@ -369,9 +369,9 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"3/4/2027 10:00 UTC":            `"3/4/2027 10:00" has several readings; write 2027-03-04T10:00:00 or 2027-04-03T10:00:00`,
-		"03-Apr-99 10:00 UTC":           "write 2099-04-03T10:00:00 or 1999-04-03T10:00:00",
-		"46449.5":                       "write 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
+		"3/4/2027 10:00 UTC":            `"3/4/2027 10:00" is ambiguous; use 2027-03-04T10:00:00 or 2027-04-03T10:00:00`,
+		"03-Apr-99 10:00 UTC":           "use 2099-04-03T10:00:00 or 1999-04-03T10:00:00",
+		"46449.5":                       "use 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
 		"Thu, 14 Mar 2027 10:00 UTC":    `"Thu, 14 Mar 2027 10:00" is a Sunday`,
 		"2027-03-14 10:00":              "has no time zone",
 		"3/14/2027":                     "is not a valid date and time",

@@ -29,9 +29,9 @@ func TestDefaults(t *testing.T) {
 		`order: { numbers: [ 800-555-0100 ] }`:                                             "port-18005550100 port_in toll_free full north>speakops c0 e911=",
 		`order: { id: o/1, numbers: [ 202-555-0100 ], ` + due + ` }`:                       "o/1 port_in mobile partial south>telnyx beta e911=done | c-7 port_in manual 09:00<<14:00 foc=v7",
 		`cutover: { order: o/1, at: "2026-03-03 22:00" }`:                                  " | o-1 port_in scheduled 10:00<22:00<02:00 foc=v7",
-		`order: { numbers: [ 202-555-0100, 202-555-0110 ] }`:                               "customer_assignment: is missing",
+		`order: { numbers: [ 202-555-0100, 202-555-0110 ] }`:                               "customer_assignment: missing",
 		`order: { numbers: [ 202-555-0198, 202-555-0199 ] }`:                               "+12025550199 is already in order o/1",
-		`cutover: { order: o/1, purpose: snapback }`:                                       "at: is missing",
+		`cutover: { order: o/1, purpose: snapback }`:                                       "at: missing",
 		"cutover: { order: o/1 }\nrecords: { destinations: [ { number: 202-555-0100 } ] }": "not in this file's order",
 	} {
 		f, err := d.ParseFile([]byte("zone: America/Chicago\n"+text), time.LoadLocation)

@@ -39,14 +39,14 @@ func TestEvidence(t *testing.T) {
 			{foreign, false, "not in the order"}, {nobody, false, "network is unknown"}, {native(12025550100, "a", 241), false, "after the window"},
 		},
 		"thresholds": {
-			{native(12025550100, "a", 1), false, "1 of 2 numbers by 1 of 2 originators"},
-			{native(12025550100, "a", 2), false, "1 of 2 numbers by 1 of 2 originators"},
-			{native(12025550101, "a", 3), false, "2 of 2 numbers by 1 of 2 originators"},
-			{native(12025550101, "b", 4), true, "2 of 2 numbers by 2 of 2 originators"},
+			{native(12025550100, "a", 1), false, "1 of 2 numbers from 1 of 2 originators"},
+			{native(12025550100, "a", 2), false, "1 of 2 numbers from 1 of 2 originators"},
+			{native(12025550101, "a", 3), false, "2 of 2 numbers from 1 of 2 originators"},
+			{native(12025550101, "b", 4), true, "2 of 2 numbers from 2 of 2 originators"},
 		},
 		"too far apart": {
 			{native(12025550100, "a", 1), false, ""},
-			{native(12025550101, "b", 12), false, "1 of 2 numbers by 1 of 2 originators"},
+			{native(12025550101, "b", 12), false, "1 of 2 numbers from 1 of 2 originators"},
 			{native(12025550100, "a", 3), true, ""}, // reported late by another edge
 		},
 		"stale originator": {

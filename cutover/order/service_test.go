@@ -34,13 +34,13 @@ func TestWhichPortsWaitForA911Address(t *testing.T) {
 
 // Whoever plans numbers that another order holds for its 911 address alone reads how to settle it.
 func TestLintNamesTheCommandThatSettlesAnotherOrder(t *testing.T) {
-	for state, want := range map[TaskState]string{Open: "cutoverctl orders service o-9 e911 confirmed", Done: "remove the number from one of the two orders"} {
+	for state, want := range map[TaskState]string{Open: "cutoverctl orders service o-9 e911 confirmed", Done: "Remove the number from one of the two orders"} {
 		s := newStory()
 		other := portedOrder(12025550102)
 		other.ID, other.Live, other.Checklist.Emergency = "o-9", nil, state
 		s.orders[12025550102] = other.ID
 		s.f.Order = func(ID) *Order { return &other }
-		if found := strings.Join(s.lint(), "\n"); !strings.Contains(found, "already in order o-9") || !strings.Contains(found, want) {
+		if found := strings.Join(s.lint(), "\n"); !strings.Contains(found, "Already in order o-9") || !strings.Contains(found, want) {
 			t.Errorf("911 %s: %s", state, found)
 		}
 	}

@@ -121,7 +121,7 @@ func TestOnlyOneAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.Release(bo, "", came, order.Policy{}); err == nil || !strings.Contains(err.Error(), "anna has refused it") {
+	if _, err := r.Release(bo, "", came, order.Policy{}); err == nil || !strings.Contains(err.Error(), "anna already refused the request") {
 		t.Errorf("released after a refusal: %v", err)
 	}
 	if r = r.NotTaken("PIN is right"); r.StateAt(came) != Open {
@@ -173,11 +173,11 @@ func TestTheOrderFollows(t *testing.T) {
 func TestCheck(t *testing.T) {
 	good := asked(t, "telnyx")
 	for want, change := range map[string]func(*Request){
-		"carrier: is missing":     func(r *Request) { r.Carrier = "" },
-		"request: \"a b\"":        func(r *Request) { r.ID = "a b" },
-		"until: missing":          func(r *Request) { r.Until = order.Wall{} },
-		"is not after":            func(r *Request) { r.Until.UTC = came },
-		"more than 60 days after": func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
+		"carrier: missing":          func(r *Request) { r.Carrier = "" },
+		"request: \"a b\"":          func(r *Request) { r.ID = "a b" },
+		"until: missing":            func(r *Request) { r.Until = order.Wall{} },
+		"must be after the request": func(r *Request) { r.Until.UTC = came },
+		"more than 60 days after":   func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
 	} {
 		r := good
 		change(&r)

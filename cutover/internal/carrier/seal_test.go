@@ -65,7 +65,7 @@ func TestWebhooksAreTheCarriersOwn(t *testing.T) {
 						t.Errorf("with the signature of %s: %v", at, err)
 					}
 				}
-				if err := check(c.seal, now.Add(-10*time.Minute), same); err == nil || !strings.Contains(err.Error(), "signed 10m0s ago") {
+				if err := check(c.seal, now.Add(-10*time.Minute), same); err == nil || !strings.Contains(err.Error(), "dated 10m0s ago") {
 					t.Errorf("a clock that is 10 minutes off: %v", err)
 				}
 			}

@@ -129,7 +129,7 @@ func TestSIPRedirect(t *testing.T) {
 		{302, "<sip:+12025550100;npdi;rn=+12025559000@127.0.0.1>", "LRN +12025559000"},
 		{302, "Transfer <sip:12025550100@127.0.0.1:5060;npdi;rn=2025559000>;q=1", "LRN +12025559000"},
 		{302, "<sip:+12025550100;npdi@127.0.0.1>", "no LRN"},
-		{404, "<sip:127.0.0.1>", "SIP 404 instead of a redirect"},
+		{404, "<sip:127.0.0.1>", "got SIP 404 instead of a redirect"},
 		{503, "<sip:127.0.0.1>", "SIP 503"},
 		{0, "", "no response within 20ms"},
 	} {

@@ -40,7 +40,7 @@ func TestWhatIsSaidOfUnplannedPorts(t *testing.T) {
 		{12025550001, true, "", "it is in no order"},
 	} {
 		of, says := explainUnplanned(c.n, c.known, []string{"a.example", "b.example"}, all, plans)
-		if of != c.of || !strings.Contains(says, c.says) || !strings.HasPrefix(says, "calls to "+c.n.String()+" come from a.example and b.example") {
+		if of != c.of || !strings.Contains(says, c.says) || !strings.HasPrefix(says, "calls to "+c.n.String()+" are arriving from a.example and b.example") {
 			t.Errorf("%s: %q, %s", c.n, of, says)
 		}
 	}

@@ -41,8 +41,8 @@ lint ->
 plan order="o-2"
 plan mode="manual"
 lint ->
-	error document_invalid (at): at: a cutover in mode manual has no fixed flip time. Remove it, or use mode scheduled
-	error document_invalid (on_close): on_close: missing. Use one of: flip, page
+	error document_invalid: at: a cutover in mode manual has no fixed flip time. Remove it, or use mode scheduled
+	error document_invalid: on_close: missing. Use one of: flip, page
 	error document_invalid (order): The plan is for order o-2, not o-1. Plan a cutover for this order
 	error state_not_armable (porting_state): The order is in state jeopardy, but arming a port_in requires foc_confirmed. Once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT
 	error exception_open (jeopardy): The order has an open exception (jeopardy) since 2026-03-01T00:00:00Z: facility not ready. Once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT

@@ -1,8 +1,8 @@
 # Clocks in Chicago skip an hour on 2026-03-08 and show one twice on 2026-11-01.
 entered plan.at 2026-03-08 02:30 America/Chicago ->
-	clocks in America/Chicago skip 2026-03-08T02:30:00 because of daylight saving time; use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
+	clocks in America/Chicago skip 2026-03-08T02:30:00 because of a time change; use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
 entered plan.at 2026-11-01T01:30 America/Chicago ->
-	clocks in America/Chicago repeat 2026-11-01T01:30:00 because of daylight saving time; use 2026-11-01T01:30:00-05:00 (2026-11-01T06:30:00Z) or 2026-11-01T01:30:00-06:00 (2026-11-01T07:30:00Z)
+	clocks in America/Chicago repeat 2026-11-01T01:30:00 because of a time change; use 2026-11-01T01:30:00-05:00 (2026-11-01T06:30:00Z) or 2026-11-01T01:30:00-06:00 (2026-11-01T07:30:00Z)
 entered plan.at 2026-11-01T01:30:00-06:00 America/Chicago ->
 	2026-11-01 01:30 America/Chicago (07:30Z)
 entered plan.at 2026-11-01T01:30:00-07:00 America/Chicago ->
@@ -17,9 +17,9 @@ entered plan.at 2026-11-01 ->
 	"2026-11-01" is not a valid date and time; use a date, time and time zone, such as 2026-03-03T10:00 America/Chicago
 # Lord Howe moves by half an hour, and Samoa left out a day.
 entered plan.at 2026-10-04T02:15 Australia/Lord_Howe ->
-	clocks in Australia/Lord_Howe skip 2026-10-04T02:15:00 because of daylight saving time; use 2026-10-04T01:45:00+10:30 (2026-10-03T15:15:00Z) or 2026-10-04T02:45:00+11:00 (2026-10-03T15:45:00Z)
+	clocks in Australia/Lord_Howe skip 2026-10-04T02:15:00 because of a time change; use 2026-10-04T01:45:00+10:30 (2026-10-03T15:15:00Z) or 2026-10-04T02:45:00+11:00 (2026-10-03T15:45:00Z)
 entered plan.at 2011-12-30T12:00 Pacific/Apia ->
-	clocks in Pacific/Apia skip 2011-12-30T12:00:00 because of daylight saving time; use 2011-12-29T12:00:00-10:00 (2011-12-29T22:00:00Z) or 2011-12-31T12:00:00+14:00 (2011-12-30T22:00:00Z)
+	clocks in Pacific/Apia skip 2011-12-30T12:00:00 because of a time change; use 2011-12-29T12:00:00-10:00 (2011-12-29T22:00:00Z) or 2011-12-31T12:00:00+14:00 (2011-12-30T22:00:00Z)
 entered plan.at 2026-03-03 11:00 America/Chicago ->
 	2026-03-03 11:00 America/Chicago (17:00Z)
 lint ->
@@ -34,5 +34,5 @@ lint ->
 zone America/Chicago is America/Chicago
 plan window_close={"local":"2026-03-08T02:30:00","zone":"America/Chicago","utc":"2026-03-08T08:30:00Z"}
 lint ->
-	error wall_time_wrong (window_close): Clocks in America/Chicago skip 2026-03-08T02:30:00 because of daylight saving time. Use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
+	error wall_time_wrong (window_close): Clocks in America/Chicago skip 2026-03-08T02:30:00 because of a time change. Use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
 	warning window_long (window_close): The window is 112h30m0s long. Shorten it to the hours when operators are available

@@ -8,14 +8,14 @@ lint ->
 edge all legacy=2/2 speakops=1/1
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route, or plan without a rollback
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
 plan rollback=null
 lint ->
-	warning no_way_back (legacy-main): A pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
+	warning no_way_back (legacy-main): A pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
 	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
 plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
-	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route, or plan without a rollback
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
 	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
 	warning no_rescue_route (legacy-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan
 	warning no_rescue_route (speakops-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan

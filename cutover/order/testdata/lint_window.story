@@ -17,4 +17,4 @@ record +12025550101 porting_state=snapback_pending routing_authority=speakops
 record +12025550102 porting_state=snapback_pending routing_authority=speakops
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe (legacy-main): A pstn_same_tn route dials the public number, which loops back to the edge while the order is snapback_pending. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
+	error legacy_target_unsafe (legacy-main): A pstn_same_tn route dials the public number, which loops back to the edge while the order is snapback_pending. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route

@@ -37,7 +37,7 @@ foc_received {"foc":{"version":"v1","due":"2026-03-03T11:00 America/Chicago"}} -
 foc_received {"foc":{"version":"v1","due":"2026-03-03T12:00 America/Chicago"}} ->
 	refused: cannot record the FOC of order o-1: FOC version v1 is already recorded for 2026-03-03 11:00 America/Chicago (17:00Z); give the new FOC its own --version
 foc_received {"foc":{"version":"v2","due":"2026-03-08T02:30 America/Chicago"}} ->
-	not an event: line 1: foc.due: clocks in America/Chicago skip 2026-03-08T02:30:00 because of daylight saving time; use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
+	not an event: line 1: foc.due: clocks in America/Chicago skip 2026-03-08T02:30:00 because of a time change; use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
 advanced {"to":"armed"} ->
 	refused: cannot advance order o-1: armed cannot be set directly; arm the cutover with cutoverctl arm
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_in","foc":"v0"} ->
@@ -73,7 +73,7 @@ activation_seen ->
 	write partially_active -> ported
 	tell order.ported: order o-1: all 3 numbers are ported
 cancel_asked {"by":"anna","reason":"the customer left"} ->
-	refused: cannot cancel order o-1: porting_state ported -> cancel_pending: there is no cancelling after activation; going back is a port of its own (snapback_pending)
+	refused: cannot cancel order o-1: porting_state ported -> cancel_pending: a port cannot be canceled after activation; reversing it requires a snapback (snapback_pending)
 advanced {"to":"settled"} ->
 	refused: cannot advance order o-1: settled is set automatically by cutover c-1, which is still flipped
 cutover_settled ->

@@ -26,7 +26,7 @@ order numbers=["+18005550100"]
 order porting_state="draft"
 order foc=null
 advanced {"to":"submitted"} ->
-	refused: cannot advance order o-1: porting_state draft -> submitted: submitted is no state of a toll_free number
+	refused: cannot advance order o-1: porting_state draft -> submitted: submitted is not a valid state for a toll_free number
 advanced {"to":"roc_submitted"} ->
 	porting_state=roc_submitted
 	write draft -> loa_ready -> roc_submitted
@@ -36,4 +36,4 @@ order number_type="local"
 order numbers=["+12025550100"]
 order porting_state="cancelled"
 advanced {"to":"submitted"} ->
-	refused: cannot advance order o-1: porting_state cancelled -> submitted: this port is over; another one begins with draft
+	refused: cannot advance order o-1: porting_state cancelled -> submitted: this port has ended; a new port starts in draft

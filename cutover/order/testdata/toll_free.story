@@ -70,7 +70,7 @@ cutover_flipped {"revision":"r3","at":"2026-03-03T17:00:00Z"} ->
 	write cpr_scheduled -> cpr_active
 	tell cutover.flipped: cutover c-1 flipped at 2026-03-03T17:00:00Z: calls go to speakops (numbers: 2)
 cancel_asked {"by":"anna","reason":"late"} ->
-	refused: cannot cancel order o-1: porting_state cpr_active -> cancel_pending: there is no cancelling after activation; going back is a change of the responsible organisation (roc_reversed)
+	refused: cannot cancel order o-1: porting_state cpr_active -> cancel_pending: a port cannot be canceled after activation; reversing it requires a RespOrg change (roc_reversed)
 snapback_asked {"by":"anna","reason":"wrong record"} ->
 	porting_state=roc_reversed foc=v1 c-1=flipped
 	write cpr_active -> roc_reversed

@@ -23,7 +23,7 @@ func TestCarriersActivate(t *testing.T) {
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due, "PATCH /v2/porting_orders/77 on-demand, POST /v2/porting_orders/77/actions/activate"},
 		{"telnyx", "+12025550100", "foc-date-confirmed", false, due, "not eligible for FastPort"},
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.Add(9 * time.Hour), "between 6:00 and 20:00 UTC"},
-		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.AddDate(0, 0, -1), "on 2026-03-03 at the earliest"},
+		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.AddDate(0, 0, -1), "these numbers before 2026-03-03"},
 		{"bandwidth", "+18005550100", "FOC", false, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
 		{"bandwidth", "+12025550100", "FOC", false, due, "neither toll-free nor"},
 		{"bandwidth", "+12025550100", "FOC", true, due, "PUT /v2/accounts/20/portins/77/activationStatus"},

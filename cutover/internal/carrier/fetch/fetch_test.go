@@ -101,7 +101,7 @@ func TestAnswersThatLeadAstray(t *testing.T) {
 		answer http.HandlerFunc
 		says   string
 	}{
-		"redirect": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "answers 302"},
+		"redirect": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/elsewhere", http.StatusFound) }, "returned 302"},
 		"another host": {func(w http.ResponseWriter, _ *http.Request) {
 			fmt.Fprintf(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1},"meta":{"phone_numbers_url":"%s/numbers"}}`, elsewhere.URL)
 		}, "to a different host"},
