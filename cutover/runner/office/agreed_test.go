@@ -32,7 +32,7 @@ func TestAProposalSaysWhatChangedSinceItWasApproved(t *testing.T) {
 	}
 	h.more = `,"watch":{"test_numbers":["+12025550000"]},"rollback":{"auto":{"within":"30m"}}`
 	h.plans(at)
-	if s := since(); len(s) != 1 || s[0] != "rollback is manual or automatic within 30m0s, and was manual" {
+	if s := since(); len(s) != 1 || s[0] != "rollback is manual or automatic within 30m0s instead of manual" {
 		t.Errorf("a rule that rolls back was added: %q", s)
 	}
 }

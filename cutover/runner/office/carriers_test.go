@@ -156,9 +156,9 @@ func TestWhatACarrierDoesNotHave(t *testing.T) {
 	for _, c := range []struct{ from, because, says string }{
 		{"telnyx:79", "no_carrier_order", "has no port order 79"},
 		{"telnyx:../../balance", "carrier_answer", "is not a valid carrier order ID"},
-		{"acme:77", "no_carrier", "configured carriers are telnyx"},
+		{"acme:77", "no_carrier", "configured carriers: telnyx"},
 		{"77", "invalid", "such as telnyx:ORDER"},
-		{"telnyx:78", "invalid", "give --losing"},
+		{"telnyx:78", "invalid", "set it with --losing"},
 	} {
 		var p *admin.Problem
 		if _, err := h.ImportOrder(t.Context(), anna, admin.OrderImport{From: c.from}); !errors.As(err, &p) || p.Because != c.because || !strings.Contains(p.Detail, c.says) {

@@ -109,7 +109,7 @@ func TestAnApprovalIsGoodForOneArming(t *testing.T) {
 	h.must(h.approves("arm"))
 	h.must(h.acts("arm"))
 	h.must(h.acts("cancel"))
-	if err := h.acts("arm"); err == nil || !strings.Contains(err.Error(), "one arming") {
+	if err := h.acts("arm"); err == nil || !strings.Contains(err.Error(), "used by the arm command") {
 		t.Fatalf("armed again after a cancellation, by one person: %v", err)
 	}
 	h.must(h.approves("arm"))
@@ -122,7 +122,7 @@ func TestAnApprovalIsGoodForOneArming(t *testing.T) {
 	h.must(h.approves("rollback"))
 	h.must(h.acts("rollback"))
 	h.reaches(order.RolledBack)
-	if err := h.acts("arm"); err == nil || !strings.Contains(err.Error(), "one arming") {
+	if err := h.acts("arm"); err == nil || !strings.Contains(err.Error(), "used by the arm command") {
 		t.Fatalf("armed again after a rollback, by one person: %v", err)
 	}
 	h.must(h.approves("arm"))
@@ -153,7 +153,7 @@ func TestARollbackIsApprovedBeforeTheFlip(t *testing.T) {
 	h.must(h.acts("arm"))
 	h.must(h.acts("flip"))
 	h.reaches(order.Flipped)
-	if err := h.acts("rollback"); err == nil || !strings.Contains(err.Error(), "one rollback") {
+	if err := h.acts("rollback"); err == nil || !strings.Contains(err.Error(), "used by the rollback") {
 		t.Errorf("the second flip was taken back by the approval of the first: %v", err)
 	}
 }
