@@ -138,7 +138,7 @@ func TestEveryChangeIsAccountable(t *testing.T) {
 		{name: "override ends", number: free, do: ctl(anna, "override end "+free+" --reason fixed"), via: "api", entry: "reason: fixed"},
 		{name: "CLI sets a long override", number: free, do: cli("set " + free + " override=force_legacy override_until=2099-01-01T00:00:00Z override_reason=r override_author=a"), code: failed, output: "override_max"},
 		{name: "a long override is requested", number: free, do: ctl(bo, "override set "+free+" force_speakops --for 3d --reason mine"), code: conflict, output: "numbers approve"},
-		{name: "its author approves it", number: free, do: ctl(bo, "numbers approve "+free+" --yes"), code: conflict, output: "a second person approves"},
+		{name: "its author approves it", number: free, do: ctl(bo, "numbers approve "+free+" --yes"), code: conflict, output: "a second person must approve it"},
 		{name: "an operator requests one", number: free, do: ctl(anna, "override set "+free+" force_speakops --for 3d --reason trial"), code: conflict},
 		{name: "an operator approves it", number: free, do: ctl(anna, "numbers approve "+free+" --yes"), code: 4},
 		{name: "an approver approves it", number: free, do: ctl(bo, "numbers approve "+free+" --yes"), via: "api", entry: "approved by ops-bo; reason: trial"},
@@ -240,7 +240,7 @@ func TestApprovalsAndLinksEndWithTheirBasis(t *testing.T) {
 		}
 	}
 	p.does(anna, 0, 0, "numbers", "set", "+12025550001", "speakops_route=speakops-main")
-	refused("a route or destination of its numbers has changed")
+	refused("a route or destination of its numbers changed")
 
 	p.does(bo, 0, 0, "approve", "c-7", "--yes")
 	link := "/console/look/" + answer[admin.ViewLink](p, bo, 0, "links", "make", "c-7").Secret

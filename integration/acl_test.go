@@ -79,7 +79,7 @@ func TestLeastPrivilege(t *testing.T) {
 	// The importer writes, and does not list or read around.
 	run(0, "created", user("sipedge-importer", "import", "--dry-run", numbers)...)
 	run(0, "12 created", user("sipedge-importer", "import", numbers)...)
-	run(3, "this user may not do that", user("sipedge-importer", "export")...)
+	run(3, "permission denied (", user("sipedge-importer", "export")...)
 
 	// The operator looks and edits.
 	run(0, legacyNumber, user("sipedge-operator", "list")...)
@@ -99,9 +99,9 @@ func TestLeastPrivilege(t *testing.T) {
 	if text := edge.Text(); strings.Contains(text, "NOPERM") {
 		t.Errorf("the edge was refused something:\n%s", text)
 	}
-	run(3, "this user may not do that", user("sipedge-edge", "set", legacyNumber, "customer_assignment=other")...)
-	run(3, "this user may not do that", user("sipedge-edge", "delete", legacyNumber)...)
-	run(3, "this user may not do that", user("sipedge-edge", "import", numbers)...)
+	run(3, "permission denied (", user("sipedge-edge", "set", legacyNumber, "customer_assignment=other")...)
+	run(3, "permission denied (", user("sipedge-edge", "delete", legacyNumber)...)
+	run(3, "permission denied (", user("sipedge-edge", "import", numbers)...)
 
 	// Nor by any other way.
 	key := rdb.Keys(ctx, "lab:n:*:"+legacyNumber).Val()[0]
@@ -184,7 +184,7 @@ func TestMissingRightIsNamed(t *testing.T) {
 	edge := l.Start("edge")
 	lab.Until(t, 10*time.Second, "the edge to say what is missing", func() bool {
 		text := edge.Text()
-		return strings.Contains(text, "this user may not do that") && strings.Contains(text, "'info'") && strings.Contains(text, "+info")
+		return strings.Contains(text, "permission denied (") && strings.Contains(text, "'info'") && strings.Contains(text, "+info")
 	})
 }
 

@@ -276,7 +276,7 @@ func TestACutoverByTwoPeople(t *testing.T) {
 			t.Errorf("numbers %s shows legacy for flipped numbers without a note:\n%s", args[0], out)
 		}
 	}
-	if out := p.does(viv, 0, 0, "numbers", "get", "+12025550003"); !strings.Contains(out, "+12025550003 goes to speakops now") {
+	if out := p.does(viv, 0, 0, "numbers", "get", "+12025550003"); !strings.Contains(out, "+12025550003 is routed to speakops") {
 		t.Errorf("cutoverctl numbers get shows legacy for a flipped number without a note:\n%s", out)
 	}
 	p.does(anna, 0, 5, "rollback", "c-7", "--yes")
@@ -295,7 +295,7 @@ func TestACutoverByTwoPeople(t *testing.T) {
 			t.Errorf("the journal has no %s\n%s", kind, out)
 		}
 	}
-	p.proved("2 flips; 3 calls held against them", "1 call by the exception rescue_early_disconnect", "1 call by the exception fallback_after_cut")
+	p.proved("2 flips; 3 calls checked against them", "1 call by the exception rescue_early_disconnect", "1 call by the exception fallback_after_cut")
 }
 
 // proved lets the auditor hold what the edges have written against their own
@@ -312,7 +312,7 @@ func (p *party) proved(says ...string) {
 		lab.Until(p.t, patience, "the audit to find everything", func() bool { // edges copy the journal every second
 			out, code := p.labs[0].Run(append(append([]string{"audit"}, folders...), journal...)...)
 			lacks := func(what string) bool { return !strings.Contains(out, what) }
-			proved := code == 0 && !slices.ContainsFunc(append(says, "porcupine: "), lacks) && lacks("not proved")
+			proved := code == 0 && !slices.ContainsFunc(append(says, "porcupine: "), lacks) && lacks("not verified")
 			if !proved {
 				p.t.Logf("audit: %d, want %q\n%s", code, says, out)
 			}

@@ -49,25 +49,25 @@ func TestDesk(t *testing.T) {
 
 	ctl("viv", 0, "ready", "status")
 	ctl("viv", 0, "legacy-a", "gateways")
-	ctl("viv", 4, "this needs operator", "reload")
-	ctl("anna", 0, "in force", "reload")
-	ctl("nobody", 4, "send a token", "status")
+	ctl("viv", 4, "requires the operator role", "reload")
+	ctl("anna", 0, "configuration reloaded", "reload")
+	ctl("nobody", 4, "authentication required", "status")
 
 	// The very Decide: what explain foretells is what a call then meets.
 	out := ctl("viv", 0, "route legacy via=legacy-a,legacy-b because=port_pending", "explain", legacyNumber, "--trunk", "qa")
-	for _, step := range []string{"trunk ", "ready ", "number ", "override ", "record ", "route ", "decision ", "Another answer takes a cutover"} {
+	for _, step := range []string{"trunk ", "ready ", "number ", "override ", "record ", "route ", "decision ", "Changing this result requires a cutover"} {
 		if !strings.Contains(out, step) {
 			t.Errorf("explain does not tell of %q\n%s", step, out)
 		}
 	}
 	ctl("viv", 0, "answer        404", "explain", "+12025559999", "--trunk", "qa")
 	ctl("viv", 0, "because=number_unknown", "explain", "+12025559999", "--at", "+48h") // how old the table is then, nobody knows
-	ctl("viv", 1, "no trunk of this edge; it knows qa", "explain", legacyNumber, "--trunk", "qb")
-	ctl("viv", 0, "reads as "+legacyNumber, "explain", strings.TrimPrefix(legacyNumber, "+1"), "--trunk", "qa")
+	ctl("viv", 1, `unknown trunk "qb"; this edge has qa`, "explain", legacyNumber, "--trunk", "qb")
+	ctl("viv", 0, "is normalized to "+legacyNumber, "explain", strings.TrimPrefix(legacyNumber, "+1"), "--trunk", "qa")
 
 	// An edit goes to Redis, comes back by the stream, and moves the next call.
-	ctl("viv", 4, "this needs operator", "numbers", "set", legacyNumber, "legacy_route=elsewhere")
-	ctl("anna", 1, "changes hands by `cutoverctl flip`", "numbers", "set", legacyNumber, "routing_authority=speakops")
+	ctl("viv", 4, "requires the operator role", "numbers", "set", legacyNumber, "legacy_route=elsewhere")
+	ctl("anna", 1, "to move a number to the other side, use `cutoverctl flip`", "numbers", "set", legacyNumber, "routing_authority=speakops")
 	ctl("anna", 1, "legacy_root", "numbers", "set", legacyNumber, "legacy_root=elsewhere")
 	ctl("anna", 0, "updated", "numbers", "set", legacyNumber, "customer_assignment=cust-9")
 	lab.Until(t, 10*time.Second, "the edit to be followed", func() bool {
@@ -94,7 +94,7 @@ func TestDesk(t *testing.T) {
 	if err := os.WriteFile(file, text, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out := ctl("viv", 0, legacyNumber, "explain", "--file", file); strings.Contains(out, "otherwise") {
+	if out := ctl("viv", 0, legacyNumber, "explain", "--file", file); strings.Contains(out, "would be routed differently") {
 		t.Errorf("a recorded call would be decided otherwise\n%s", out)
 	}
 	if log := edge.Text(); !strings.Contains(log, `"actor":"anna"`) || strings.Contains(log, tokens["anna"]) {

@@ -79,7 +79,7 @@ cutover: { id: c-7, purpose: port_in, mode: on_evidence, window_open: "%s", wind
 	for _, number := range []string{unplanned, "+12025550001"} {
 		callTo(number, "carrier-one.example")
 		callTo(number, "carrier-two.example")
-		lab.Until(t, patience, "somebody to be told of "+number, func() bool { return strings.Contains(ctl(0, "status"), "calls to "+number+" come from") })
+		lab.Until(t, patience, "somebody to be told of "+number, func() bool { return strings.Contains(ctl(0, "status"), "calls to "+number+" are arriving from") })
 	}
 	if out := ctl(0, "journal"); strings.Count(out, "ported_unplanned") != 2 {
 		t.Errorf("two numbers came unplanned\n%s", out)

@@ -100,7 +100,7 @@ func failures(s *stage) (all []failure) {
 		number := numberOfFinal(status)
 		s.codes[number] = status
 		code, _, _ := strings.Cut(status, " ")
-		add("the gateway says "+status, func(s *stage) { s.call("127.0.0.1", number) }, " said "+code+" ", "calls", "--failed", "--route", "legacy-main", "--limit", "1000")
+		add("the gateway says "+status, func(s *stage) { s.call("127.0.0.1", number) }, " returned "+code+" ", "calls", "--failed", "--route", "legacy-main", "--limit", "1000")
 		all[len(all)-1].number = number
 	}
 	s.codes[numberOf("rings")], s.codes[numberOf("cancelled")], s.codes[numberOf("only_100")] = "180 Ringing", "180 Ringing", "100 Trying"
@@ -121,14 +121,14 @@ type adder func(what string, play func(*stage), line string, ask ...string)
 // ways are failures on the way to a gateway.
 func ways(add adder) {
 	plain := func(name string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", numberOf(name)) } }
-	add("both gateways are dead: nothing comes back", plain("silent"), "said nothing; gateway legacy-", of(numberOf("silent"))...)
+	add("both gateways are dead: nothing comes back", plain("silent"), "did not respond; gateway legacy-", of(numberOf("silent"))...)
 	add("a gateway says 100 and nothing more", func(s *stage) {
 		s.cancel(numberOf("only_100"), "nothing that comes", 3*time.Second)
-	}, "said 100 and nothing more: the next one", "ladder", "--number", numberOf("only_100"))
-	add("it rings and nobody answers", plain("rings"), "it rang, and nobody answered in time", of(numberOf("rings"))...)
+	}, "sent only 100 Trying; failing over", "ladder", "--number", numberOf("only_100"))
+	add("it rings and nobody answers", plain("rings"), "the call rang but was not answered in time", of(numberOf("rings"))...)
 	add("no process listens on the gateway's port", plain("closed_port"), "gateway closed-port", of(numberOf("closed_port"))...)
-	add("the gateway refuses TCP connections", plain("tcp_refused"), "gateway tcp-refuses could not be reached", of(numberOf("tcp_refused"))...)
-	add("the gateway's TLS certificate is nobody's", plain("tls_stranger"), "gateway tls-stranger could not be reached", of(numberOf("tls_stranger"))...)
+	add("the gateway refuses TCP connections", plain("tcp_refused"), "gateway tcp-refuses was unreachable", of(numberOf("tcp_refused"))...)
+	add("the gateway's TLS certificate is nobody's", plain("tls_stranger"), "gateway tls-stranger was unreachable", of(numberOf("tls_stranger"))...)
 	add("a trunk does not believe the edge's TLS certificate", func(s *stage) {
 		s.overTLS(func(c net.Conn) { _ = tls.Client(c, &tls.Config{ServerName: "edge.example.com"}).Handshake() })
 	}, "tls_handshake", "calls", "--because", "tls_handshake", "--limit", "10")
@@ -137,12 +137,12 @@ func ways(add adder) {
 	}, "first record does not look like a TLS handshake", "calls", "--because", "tls_handshake", "--limit", "10")
 	add("the gateway knows none of the codecs that were offered", plain("codec"), "Incompatible media format: opus", of(numberOf("codec"))...)
 	add("the gateway's name does not resolve", plain("no_such_name"), "gateway no-such-name has no address: ", of(numberOf("no_such_name"))...)
-	add("the other side's gateways are dead; no call crosses over", plain("dark_side"), "said nothing; gateway speakops-", of(numberOf("dark_side"))...)
+	add("the other side's gateways are dead; no call crosses over", plain("dark_side"), "did not respond; gateway speakops-", of(numberOf("dark_side"))...)
 	add("a test call was forced to the other side and found it dead", func(s *stage) {
 		s.call(chooser, numberOf("forced"), "X-SpeakOps-Route: speakops\r\n")
 	}, "test_override", of(numberOf("forced"))...)
-	add("the caller gives up while it rings", func(s *stage) { s.cancel(numberOf("cancelled"), "SIP/2.0 180", time.Second) }, "the caller gave up after", of(numberOf("cancelled"))...)
-	add("the caller gives up at once", func(s *stage) { s.cancel(numberOf("cancelled_at_once"), "SIP/2.0 100", time.Second) }, "the caller gave up after", of(numberOf("cancelled_at_once"))...)
+	add("the caller gives up while it rings", func(s *stage) { s.cancel(numberOf("cancelled"), "SIP/2.0 180", time.Second) }, "the caller canceled after", of(numberOf("cancelled"))...)
+	add("the caller gives up at once", func(s *stage) { s.cancel(numberOf("cancelled_at_once"), "SIP/2.0 100", time.Second) }, "the caller canceled after", of(numberOf("cancelled_at_once"))...)
 }
 
 // overTLS is one connection of trunk qa to the edge's TLS port.
@@ -180,17 +180,17 @@ func (s *stage) cancel(number, after string, atMost time.Duration) {
 // numbersGoneWrong are refusals by the table.
 func numbersGoneWrong(add adder) {
 	call := func(number string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", number) } }
-	add("a number that is not in the table", call("+12025599999"), "the number is not in the table", of("+12025599999")...)
-	add("a number that nobody carries", call(numberOf("nobody")), "nobody carries this number", of(numberOf("nobody"))...)
+	add("a number that is not in the table", call("+12025599999"), "the number has no record, and the number table is up to date", of("+12025599999")...)
+	add("a number that nobody carries", call(numberOf("nobody")), "the number's routing_authority is none", of(numberOf("nobody"))...)
 	add("a number that is blocked", func(s *stage) {
 		time.Sleep(4 * time.Second) // every edge must know of it first
 		s.call("127.0.0.1", numberOf("blocked"))
 	}, "an override blocks the number", of(numberOf("blocked"))...)
-	add("a record with a route of the other side", call(numberOf("wrong_route")), "a route of the other side", of(numberOf("wrong_route"))...)
-	add("an emergency number", call("911"), "an emergency number was dialled", "calls", "--because", "emergency_number")
+	add("a record with a route of the other side", call(numberOf("wrong_route")), "the record's route belongs to the other side", of(numberOf("wrong_route"))...)
+	add("an emergency number", call("911"), "an emergency number was dialed", "calls", "--because", "emergency_number")
 	for i, dialled := range []string{"alice", "12", "*98", "+", "++12025550143", "12025550143x", "+1202555014312345678"} {
 		from := fmt.Sprintf("127.0.1.%d", i+1)
-		add("what is dialled is no number: "+dialled, func(s *stage) { s.call(from, dialled) }, fmt.Sprintf("dialled: %q", dialled), "calls", "--because", "not_a_number")
+		add("what is dialled is no number: "+dialled, func(s *stage) { s.call(from, dialled) }, fmt.Sprintf("dialed: %q", dialled), "calls", "--because", "not_a_number")
 	}
 	add("a national number on a trunk without a country: read as an international one", func(s *stage) { s.call("127.0.0.13", "2025550143") }, "+2025550143", "calls", "--trunk", "foreign")
 	add("a port in jeopardy, and its gateways are dead", call(numberOf("held_back")), "port_suspended", of(numberOf("held_back"))...)
@@ -202,13 +202,13 @@ func atTheDoor(add adder) {
 		for range 3 {
 			s.call("127.0.0.11", "+12025599998")
 		}
-	}, "more calls per second than the trunk's limits allow", "calls", "--trunk", "small", "--state", "refused")
+	}, "the trunk exceeded its calls-per-second limit", "calls", "--trunk", "small", "--state", "refused")
 	add("more calls at once than the trunk may have", func(s *stage) {
 		p := s.caller("127.0.0.12")
 		p.Send(p.Request("INVITE", numberOf("limited"), lab.Serial(), ""))
 		p.Final("SIP/2.0 18", 300*time.Millisecond)
 		s.call("127.0.0.12", numberOf("limited"))
-	}, "more calls at once than the trunk's limits allow", "calls", "--trunk", "narrow", "--state", "refused")
+	}, "the trunk exceeded its concurrent call limit", "calls", "--trunk", "narrow", "--state", "refused")
 	add("more calls at once than the number may have", func(s *stage) {
 		for i := range 4 {
 			p := s.caller(fmt.Sprintf("127.0.2.%d", i+1))
@@ -218,13 +218,13 @@ func atTheDoor(add adder) {
 		time.Sleep(200 * time.Millisecond)
 	}, "too many calls to this number", "calls", "--number", numberOf("crowded"), "--because", "number_limit")
 	for _, c := range []struct{ what, line, more, from string }{
-		{"a route that this edge did not give out", "did not give out; an outbound-proxy setting may name this edge only: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
+		{"a route that this edge did not give out", "did not issue; an outbound proxy setting must name only this edge: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
 		{"an extension that no proxy here knows", "Bad Extension: teleport", "Proxy-Require: teleport\r\n", "127.0.3.3"},
 		{"no breadth is left", "Max-Breadth", "Max-Breadth: 0\r\n", "127.0.3.4"},
 	} {
 		add(c.what, func(s *stage) { s.call(c.from, numberOf("half"), c.more) }, c.line, "calls", "--state", "refused", "--limit", "1000")
 	}
-	add("the legacy side sends the call back to this edge", func(s *stage) { s.call("127.0.0.1", numberOf("comes_back")) }, "its Vias show a loop", "calls", "--because", "loop_detected", "--limit", "1000")
+	add("the legacy side sends the call back to this edge", func(s *stage) { s.call("127.0.0.1", numberOf("comes_back")) }, "the Via headers show that the call has looped", "calls", "--because", "loop_detected", "--limit", "1000")
 	all := []string{"calls", "--state", "refused", "--limit", "1000"}
 	add("the same INVITE on two ways", func(s *stage) {
 		p, id := s.caller("127.0.3.5"), lab.Serial()
@@ -233,7 +233,7 @@ func atTheDoor(add adder) {
 		p.Final("SIP/2.0 18", 2*time.Second)
 		p.Send(strings.Replace(invite, "branch=z9hG4bK", "branch=z9hG4bKother", 1))
 		p.Final("SIP/2.0 482", 2*time.Second)
-	}, "the same request came on two ways", all...)
+	}, "the same request arrived over two paths", all...)
 	add("a wrong password", func(s *stage) {
 		p, id := s.caller("127.0.0.14"), lab.Serial()
 		p.Send(p.Request("INVITE", numberOf("half"), id, ""))
@@ -252,7 +252,7 @@ func atTheDoor(add adder) {
 		again := lab.Serial()
 		p.Send(p.Request("INVITE", numberOf("half"), again, "Proxy-Authorization: "+c.String()+"\r\n"))
 		p.Final(again, 5*time.Second)
-	}, "the trunk's user name or password is wrong", all...)
+	}, "the trunk's username or password is wrong", all...)
 	add("somebody who is no trunk", func(s *stage) {
 		p := s.caller("127.128.0.1")
 		p.Send(p.Request("INVITE", numberOf("half"), lab.Serial(), ""))
@@ -263,7 +263,7 @@ func atTheDoor(add adder) {
 	}, "does not begin with v=", "calls", "--because", "sdp_refused")
 	add("no media ports are left", func(s *stage) {
 		s.offer("127.0.0.15", numberOf("too_many_streams"), media+strings.Repeat("m=audio 40000 RTP/AVP 0\r\n", 6))
-	}, "no media ports are left", "calls", "--because", "media_ports")
+	}, "no media ports are free", "calls", "--because", "media_ports")
 }
 
 const plainInvite = "INVITE sip:{number}@127.0.0.1 SIP/2.0\nVia: SIP/2.0/UDP {local};rport;branch=z9hG4bK{id}\nMax-Forwards: 70\nFrom: <sip:a@127.0.0.1>;tag=1\n" +
@@ -274,19 +274,19 @@ func malformed(add adder) {
 	for i, c := range []struct{ what, old, new, line string }{
 		{"no hops are left", "Max-Forwards: 70", "Max-Forwards: 0", "Too Many Hops"},
 		{"a scheme nobody knows", "INVITE sip:{number}@127.0.0.1", "INVITE gopher:x", "Unsupported URI Scheme: gopher"},
-		{"two From headers", "From:", "From: <sip:z@127.0.0.1>;tag=2\nFrom:", "From is given twice"},
-		{"two Call-IDs", "Call-ID: {id}", "Call-ID: {id}\nCall-ID: other", "Call-ID is given twice"},
+		{"two From headers", "From:", "From: <sip:z@127.0.0.1>;tag=2\nFrom:", "From appears more than once"},
+		{"two Call-IDs", "Call-ID: {id}", "Call-ID: {id}\nCall-ID: other", "Call-ID appears more than once"},
 		{"no CSeq", "CSeq: 1 INVITE\n", "", "CSeq is missing"},
-		{"a CSeq of another method", "CSeq: 1 INVITE", "CSeq: 1 BYE", "CSeq names another method"},
+		{"a CSeq of another method", "CSeq: 1 INVITE", "CSeq: 1 BYE", "CSeq method does not match the request line"},
 		{"a CSeq that is no number", "CSeq: 1 INVITE", "CSeq: one INVITE", "CSeq is malformed"},
 		{"no From", "From: <sip:a@127.0.0.1>;tag=1\n", "", "From is missing"},
 		{"no To", "To: <sip:b@127.0.0.1>\n", "", "To is missing"},
-		{"a SIP version of tomorrow", "SIP/2.0\nVia", "SIP/3.0\nVia", "not of version SIP/2.0"},
+		{"a SIP version of tomorrow", "SIP/2.0\nVia", "SIP/3.0\nVia", "the request version is not SIP/2.0"},
 		{"a body shorter than it says", "Content-Length: 0", "Content-Length: 500", "Content-Length is larger than the body"},
-		{"two Content-Lengths that differ", "Content-Length: 0", "Content-Length: 0\nContent-Length: 9", "Content-Length is given twice with different"},
-		{"a line that is no header", "Contact:", "this is no header\nContact:", "is no header field"},
-		{"a quote that never closes", "From: <sip:a@127.0.0.1>", `From: "a <sip:a@127.0.0.1>`, "From cannot be read"},
-		{"Max-Forwards that is no number", "Max-Forwards: 70", "Max-Forwards: many", "Max-Forwards is no number"},
+		{"two Content-Lengths that differ", "Content-Length: 0", "Content-Length: 0\nContent-Length: 9", "Content-Length has conflicting values"},
+		{"a line that is no header", "Contact:", "this is no header\nContact:", "malformed header line"},
+		{"a quote that never closes", "From: <sip:a@127.0.0.1>", `From: "a <sip:a@127.0.0.1>`, "From is malformed"},
+		{"Max-Forwards that is no number", "Max-Forwards: 70", "Max-Forwards: many", "Max-Forwards is not a number"},
 	} {
 		from := fmt.Sprintf("127.0.4.%d", i+1)
 		text := strings.Replace(strings.Replace(plainInvite, c.old, c.new, 1), "{number}", numberOf("half"), 1)
@@ -299,13 +299,13 @@ func insideDialogs(add adder) {
 	for i, method := range []string{"BYE", "INFO", "UPDATE", "REFER", "INVITE"} {
 		from := fmt.Sprintf("127.0.5.%d", i+1)
 		text := strings.NewReplacer("INVITE", method, "To: <sip:b@127.0.0.1>", "To: <sip:b@127.0.0.1>;tag=2", "{number}", numberOf("half")).Replace(plainInvite)
-		add(method+" in a dialog that is not ours", func(s *stage) { s.raw(from, text) }, "none of its Routes is a token of this edge", "calls", "--state", "refused", "--code", "481")
+		add(method+" in a dialog that is not ours", func(s *stage) { s.raw(from, text) }, "no Route header has a token from this edge", "calls", "--state", "refused", "--code", "481")
 	}
 	add("BYE with a token that is sealed with another key", func(s *stage) {
 		token := strings.Repeat("A1b2C3d4", 12)
 		s.raw("127.0.5.9", strings.NewReplacer("INVITE", "BYE", "To: <sip:b@127.0.0.1>", "To: <sip:b@127.0.0.1>;tag=2", "{number}", numberOf("half"),
 			"Contact:", fmt.Sprintf("Route: <sip:%s@127.0.0.1:%d;lr>\nContact:", token, s.l.Port("5060"))).Replace(plainInvite))
-	}, "sealed with a key this edge does not have", "calls", "--state", "refused", "--code", "481")
+	}, "its key is not in edge.token_keys", "calls", "--state", "refused", "--code", "481")
 	for i, method := range []string{"REGISTER", "SUBSCRIBE", "PUBLISH", "MESSAGE"} {
 		from := fmt.Sprintf("127.0.6.%d", i+1)
 		text := strings.NewReplacer("INVITE", method, "{number}", numberOf("half")).Replace(plainInvite)

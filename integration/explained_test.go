@@ -310,8 +310,8 @@ func (s *stage) withAStaleTable(t *testing.T, table *strings.Builder) {
 		return s.e.Metric("sipedge_table_age_seconds") > 9
 	})
 	s.call("127.0.0.1", "+12025580003")
-	s.tells(t, failure{what: "a number that is not in the table, and Redis is away for longer than numbers.max_staleness", ask: of("+12025580003"), line: "the table is too old to be sure"}, table)
-	s.tells(t, failure{what: "the same, asked of the edge", ask: []string{"status"}, line: "Redis has not confirmed the table for"}, table)
+	s.tells(t, failure{what: "a number that is not in the table, and Redis is away for longer than numbers.max_staleness", ask: of("+12025580003"), line: "the number table is stale"}, table)
+	s.tells(t, failure{what: "the same, asked of the edge", ask: []string{"status"}, line: "the number table has not been synced with Redis for"}, table)
 	s.tells(t, failure{what: "the same, asked of the decision", ask: []string{"explain", "+12025580003"}, line: "because=table_stale"}, table)
 }
 
@@ -324,7 +324,7 @@ func (s *stage) whileDraining(t *testing.T, table *strings.Builder) {
 	s.e.Signal(syscall.SIGTERM)
 	lab.Until(t, 5*time.Second, "the edge to drain", func() bool { code, _ := s.e.Get("/readyz"); return code == 503 })
 	s.call("127.0.0.1", "+12025580001")
-	s.tells(t, failure{what: "the edge is stopping", ask: []string{"calls", "--number", "+12025580001"}, line: "the edge is stopping"}, table)
+	s.tells(t, failure{what: "the edge is stopping", ask: []string{"calls", "--number", "+12025580001"}, line: "the edge is shutting down"}, table)
 	s.e.Kill()
 }
 
@@ -334,6 +334,6 @@ func (s *stage) withoutNumbers(t *testing.T, table *strings.Builder) {
 	s.e = s.l.Start("empty")
 	lab.Until(t, 20*time.Second, "the edge to listen", func() bool { return s.caller("127.0.0.1").Ping() == 503 })
 	s.call("127.0.0.1", "+12025580002")
-	s.tells(t, failure{what: "Redis is away and nothing was on disk", ask: []string{"calls", "--number", "+12025580002"}, line: "the fleet does not count on this edge"}, table)
+	s.tells(t, failure{what: "Redis is away and nothing was on disk", ask: []string{"calls", "--number", "+12025580002"}, line: "this edge is not a serving member of the fleet"}, table)
 	s.tells(t, failure{what: "the same, asked of the edge", ask: []string{"status"}, line: "table_not_loaded"}, table)
 }

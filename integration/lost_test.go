@@ -94,7 +94,7 @@ func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 	lab.Until(t, 20*time.Second, "nothing to be lost", func() bool { return lost(edge) == 0 })
 	// The other way, for fleets without a writer. Done twice it is done once, with
 	// the answers of the first time.
-	if out, code := l.Run(append([]string{"numbers", "reapply", rows}, as(l, "sipedge-operator")...)...); code != 0 || !strings.Contains(out, fmt.Sprintf("%d created, 0 updated, 1 overruled", all-1)) {
+	if out, code := l.Run(append([]string{"numbers", "reapply", rows}, as(l, "sipedge-operator")...)...); code != 0 || !strings.Contains(out, fmt.Sprintf("%d created, 0 updated, 1 skipped because Redis has newer records", all-1)) {
 		t.Errorf("exit code %d\n%s", code, out)
 	}
 	if out, code := l.Run(append([]string{"numbers", "get", legacyNumber}, as(l, "sipedge-operator")...)...); code != 0 || !strings.Contains(out, "anew") {

@@ -54,7 +54,7 @@ func TestManyNumbers(t *testing.T) {
 	if again := scans(t, rdb.Info(context.Background(), "commandstats").Val()) - loaded; again > numbers/2 {
 		t.Errorf("%d records were read from Redis after a restart with a snapshot", again)
 	}
-	if strings.Contains(edge.Text(), "disagree") {
+	if outOfSync.MatchString(edge.Text()) {
 		t.Errorf("digests differ:\n%s", edge.Text())
 	}
 	if most := 200<<20 + 130*numbers; edge.RSS() > most {

@@ -220,8 +220,8 @@ func TestClientCertificates(t *testing.T) {
 		{"address, nothing", byAddress, nil, true, ""},
 		{"certificate, good", byCertificate, certificate(ca, wholesale, plain), true, ""},
 		{"certificate, for servers only", byCertificate, certificate(ca, wholesale, server), true, ""},
-		{"certificate, expired", byCertificate, certificate(ca, wholesale, old), false, "its certificate expired on 20"},
-		{"certificate, other authority", byCertificate, certificate(other, wholesale, plain), false, "is of an authority that client_ca does not hold"},
+		{"certificate, expired", byCertificate, certificate(ca, wholesale, old), false, "the client certificate expired on 20"},
+		{"certificate, other authority", byCertificate, certificate(other, wholesale, plain), false, "was issued by a CA that is not in client_ca"},
 		{"certificate, self-signed", byCertificate, certificate(new(authority), wholesale, plain), false, "is self-signed"},
 		{"certificate, wildcard", byCertificate, certificate(ca, "*.wholesale.example", plain), false, "does not name " + wholesale},
 		{"certificate, nothing", byCertificate, nil, false, ""},
@@ -369,7 +369,7 @@ func TestConnectionPerCall(t *testing.T) {
 				t.Errorf("%s: connection %d is answered: %v", trunk, n+1, known)
 			}
 		}
-		told := `"of":"trunk ` + trunk + `","most":23,"raise":"limits.concurrent of the trunk, or limits.per_source_conns"`
+		told := `"of":"trunk ` + trunk + `","most":23,"raise":"the trunk's limits.concurrent, or limits.per_source_conns"`
 		lab.Until(t, 5*time.Second, "the log to say "+told, func() bool { return strings.Contains(edge.Text(), told) })
 	}
 	if _, metrics := edge.Get("/metrics"); !strings.Contains(metrics, `sipedge_drops_total{reason="connections"} 2`) {

@@ -82,8 +82,8 @@ func alertsFire(t *testing.T, l *lab.Lab, edge *lab.Edge, prometheus ask) {
 			return false
 		})
 	}
-	fires("SipedgeCertificateExpiry", "the certificate of listener tls ends in 23h") // it is good for a day
-	fires("SipedgeTrunkDark", `trunk dark sends no calls, and did at this time yesterday`)
+	fires("SipedgeCertificateExpiry", "the certificate for listener tls expires in 23h") // it is good for a day
+	fires("SipedgeTrunkDark", `trunk dark has no calls, but had traffic at this time yesterday`)
 
 	failed := l.Peer("udp", "127.0.0.1", 0)
 	for n := 1; n <= 2; n++ { // no gateway is there any more
@@ -95,11 +95,11 @@ func alertsFire(t *testing.T, l *lab.Lab, edge *lab.Edge, prometheus ask) {
 			return strings.Contains(answer, fmt.Sprintf(`"%d"]`, n))
 		})
 	}
-	fires("SipedgeGatewaysFailed", "found no gateway that took them")
-	fires("SipedgeGatewayDark", "gateway legacy-a is dark")
+	fires("SipedgeGatewaysFailed", "are failing on every gateway")
+	fires("SipedgeGatewayDark", "gateway legacy-a is down")
 
 	edge.Kill()
-	fires("SipedgeAway", "does not answer")
+	fires("SipedgeAway", "is not responding")
 	if alerts := prometheus("alerts", nil); strings.Contains(alerts, "SipedgeMisrouted") || strings.Contains(alerts, "SipedgePanic") {
 		t.Errorf("alerts of what did not happen: %s", alerts)
 	}

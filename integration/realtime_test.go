@@ -21,7 +21,7 @@ func TestMediaWithoutPriority(t *testing.T) {
 	l.Import()
 	edge := l.Start("edge", without...)
 	edge.UntilReady()
-	for _, says := range []string{"media packets wait their turn", "media.realtime", "LimitRTPRIO=1"} {
+	for _, says := range []string{"media relay is running without real-time priority", "media.realtime", "LimitRTPRIO=1"} {
 		if !strings.Contains(edge.Text(), says) {
 			t.Errorf("the log does not say %q:\n%s", says, edge.Text())
 		}
@@ -34,7 +34,7 @@ func TestMediaWithoutPriority(t *testing.T) {
 
 	l.Edit("media: {", "media: { realtime: true,")
 	edge = l.Start("edge", without...)
-	if code, ended := edge.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(edge.Text(), "or write realtime: false") {
+	if code, ended := edge.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(edge.Text(), "or set media.realtime: false") {
 		t.Errorf("ended %v, exit code %d\n%s", ended, code, edge.Text())
 	}
 }

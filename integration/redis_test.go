@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -92,6 +93,9 @@ func TestRedisAwayMidRun(t *testing.T) {
 	}
 }
 
+// outOfSync matches the log messages of an edge whose number table differs from Redis.
+var outOfSync = regexp.MustCompile(`number table differs from Redis|partition digest does not match|edges may have different versions`)
+
 // The same program with redis.mode cluster: numbers are spread over three masters,
 // loaded from all of them, and followed when they change.
 func TestRedisCluster(t *testing.T) {
@@ -115,7 +119,7 @@ func TestRedisCluster(t *testing.T) {
 	untilFollowed(t, l)
 	l.Call("uac_answered", "+12025550199", "legacy-a").Passed()
 	gateway.Passed()
-	if text := edge.Text(); strings.Contains(text, "disagree") || strings.Contains(text, "cannot be") {
+	if text := edge.Text(); outOfSync.MatchString(text) || strings.Contains(text, "cannot ") {
 		t.Errorf("the edge's log:\n%s", text)
 	}
 }
@@ -214,7 +218,7 @@ func TestManagedStoreIsNamed(t *testing.T) {
 	l.Import()
 	l.Edit(atRedis, fmt.Sprintf("  addresses: [ %q ]\n", managed(t, l.Redis.Addr())))
 	edge := l.Start("edge")
-	for _, says := range []string{"not allowed from script", "Redis Cloud and Redis Software are like that", "use a Redis or Valkey server of your own"} {
+	for _, says := range []string{"not allowed from script", "Redis Cloud and Redis Software do not allow it", "use a self-managed Redis or Valkey server"} {
 		lab.Until(t, 20*time.Second, "the log and /readyz to say: "+says, func() bool {
 			code, body := edge.Get("/readyz")
 			return code == 503 && strings.Contains(body, says) && strings.Contains(edge.Text(), says)
@@ -244,20 +248,20 @@ func TestCheckLooksAtTheStore(t *testing.T) {
 	}{
 		"good":         {do: func(*testing.T, *lab.Lab) {}, says: ": ok: 3 listeners"},
 		"least rights": {do: func(t *testing.T, l *lab.Lab) { shownUsers(t, l); l.Edit(asEdge.Old, asEdge.New) }, says: ": ok: 3 listeners"},
-		"away":         {do: func(_ *testing.T, l *lab.Lab) { l.Redis.Kill() }, says: "warning: redis at ADDR: nothing listens there (connection refused); start redis-server"},
-		"drops keys":   {do: set("CONFIG", "SET", "maxmemory-policy", "allkeys-lru"), says: "set noeviction"},
+		"away":         {do: func(_ *testing.T, l *lab.Lab) { l.Redis.Kill() }, says: "warning: redis at ADDR: connection refused; start redis-server"},
+		"drops keys":   {do: set("CONFIG", "SET", "maxmemory-policy", "allkeys-lru"), says: "set it to noeviction"},
 		"managed": {do: func(t *testing.T, l *lab.Lab) {
 			l.Edit(atRedis, fmt.Sprintf("  addresses: [ %q ]\n", managed(t, l.Redis.Addr())))
-		}, code: 3, says: "Redis Cloud and Redis Software are like that: use a Redis or Valkey server of your own"},
-		"password":          {do: set("CONFIG", "SET", "requirepass", "x"), code: 3, says: "sipedge: redis at ADDR: it wants another user name or password; correct redis.username"},
+		}, code: 3, says: "use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow it)"},
+		"password":          {do: set("CONFIG", "SET", "requirepass", "x"), code: 3, says: "sipedge: redis at ADDR: authentication failed; check redis.username"},
 		"missing right":     {do: set("ACL", "SETUSER", "default", "-evalsha"), code: 3, says: "'evalsha'"},
-		"renamed command":   {server: []string{"--rename-command", "EVALSHA", ""}, do: func(*testing.T, *lab.Lab) {}, code: 3, says: "sipedge: redis at ADDR: it lacks a command that is needed"},
-		"replica":           {do: set("REPLICAOF", "127.0.0.1", "1"), code: 3, says: "sipedge: redis at ADDR: it is a replica of 127.0.0.1:1, no master"},
-		"node of a cluster": {server: []string{"--cluster-enabled", "yes", "--cluster-port", fmt.Sprint(lab.FreePort(t))}, do: func(*testing.T, *lab.Lab) {}, code: 3, says: "write redis.mode: cluster"},
-		"no cluster":        {do: func(_ *testing.T, l *lab.Lab) { l.Edit("mode: standalone", "mode: cluster") }, code: 3, says: "write redis.mode: standalone or sentinel"},
+		"renamed command":   {server: []string{"--rename-command", "EVALSHA", ""}, do: func(*testing.T, *lab.Lab) {}, code: 3, says: "sipedge: redis at ADDR: a required command is unavailable"},
+		"replica":           {do: set("REPLICAOF", "127.0.0.1", "1"), code: 3, says: "sipedge: redis at ADDR: the server is a replica of 127.0.0.1:1, so its data may be stale"},
+		"node of a cluster": {server: []string{"--cluster-enabled", "yes", "--cluster-port", fmt.Sprint(lab.FreePort(t))}, do: func(*testing.T, *lab.Lab) {}, code: 3, says: "set redis.mode: cluster"},
+		"no cluster":        {do: func(_ *testing.T, l *lab.Lab) { l.Edit("mode: standalone", "mode: cluster") }, code: 3, says: "set redis.mode to standalone or sentinel"},
 		"writer": {do: func(_ *testing.T, l *lab.Lab) {
 			l.Edit(atRedis, atRedis+"  writer: { username: nobody, password: nothing }\n")
-		}, code: 3, says: "redis.writer: redis at ADDR: it wants another user name or password"},
+		}, code: 3, says: "redis.writer: redis at ADDR: authentication failed"},
 	} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()

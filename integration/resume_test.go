@@ -61,8 +61,8 @@ func TestKilledImportGoesOn(t *testing.T) {
 
 	mistakes := filepath.Join(l.Dir, "mistakes.csv")
 	out, code := l.Run(append(args, "--report", mistakes)...)
-	for _, says := range []string{"going on with the import that began at", fmt.Sprintf("%d created, 0 unchanged, 0 updated, 1 refused", rows-1),
-		fmt.Sprintf("many.csv:%d: %s: conflict: somebody else changed the record", rows+1, number(rows-1))} {
+	for _, says := range []string{"resuming the import that started at", fmt.Sprintf("%d created, 0 unchanged, 0 updated, 1 refused", rows-1),
+		fmt.Sprintf("many.csv:%d: %s: conflict: another writer changed the record", rows+1, number(rows-1))} {
 		if !strings.Contains(out, says) {
 			t.Errorf("not said: %s", says)
 		}
@@ -100,7 +100,7 @@ func TestKilledImportGoesOn(t *testing.T) {
 	stopped := l.Begin(args...)
 	lab.Until(t, 20*time.Second, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || stopped.Ended() })
 	stopped.Signal(syscall.SIGINT)
-	if code, ended := stopped.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(stopped.Text(), "the same command goes on with it") {
+	if code, ended := stopped.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(stopped.Text(), "run the same command again to resume") {
 		t.Errorf("ended %v, exit code %d\n%s", ended, code, stopped.Text())
 	}
 }

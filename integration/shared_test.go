@@ -92,7 +92,7 @@ func TestThreeEdgesShareALimit(t *testing.T) {
 		t.Helper()
 		for _, h := range fleet {
 			lab.Until(t, 30*time.Second, "word about Redis in the log", func() bool {
-				return strings.Count(h.edge.Text(), "redis is silent")-strings.Count(h.edge.Text(), "redis speaks again") == yes
+				return strings.Count(h.edge.Text(), "shared limits: Redis is not responding")-strings.Count(h.edge.Text(), "shared limits: Redis is responding again") == yes
 			})
 		}
 	}

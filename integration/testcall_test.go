@@ -70,11 +70,11 @@ func TestTestcallTellsWhatWentWrong(t *testing.T) {
 	}{
 		{"not ours", "+12125559999", nil, 1, "number_unknown"},
 		{"not ours, as it should be", "+12125559999", []string{"--expect-code", "404", "--expect-side", "none", "--expect-because", "number_unknown"}, 0, `"passed": true`},
-		{"forced to a side that sends no media", legacyNumber, []string{"--override", "speakops", "--expect-side", "speakops", "--talk", "2500ms"}, 6, "one-way audio: nothing was heard"},
-		{"nobody there", legacyNumber, []string{"--via", dead, "--transport", "tcp"}, 3, "cannot be reached"},
-		{"silence", legacyNumber, []string{"--via", dead, "--ring", "300ms"}, 3, "had said nothing at all"},
+		{"forced to a side that sends no media", legacyNumber, []string{"--override", "speakops", "--expect-side", "speakops", "--talk", "2500ms"}, 6, "one-way audio: no audio was received"},
+		{"nobody there", legacyNumber, []string{"--via", dead, "--transport", "tcp"}, 3, "the edge is unreachable"},
+		{"silence", legacyNumber, []string{"--via", dead, "--ring", "300ms"}, 3, "timed out with no response from"},
 		{"no such codec", legacyNumber, []string{"--codec", "G729"}, 2, "PCMU"},
-		{"no such digit", legacyNumber, []string{"--dtmf", "12x"}, 2, "no digit of a telephone"},
+		{"no such digit", legacyNumber, []string{"--dtmf", "12x"}, 2, "is not a DTMF digit"},
 		{"certificates without TLS", legacyNumber, []string{"--server-name", "edge"}, 2, "--transport tls"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -249,7 +249,7 @@ func TestTestcallAsksTheAdminAPI(t *testing.T) {
 	if code != 0 || !strings.Contains(text, `"said": "admin"`) {
 		t.Errorf("exit code %d\n%s", code, text)
 	}
-	if text, code := l.Cutoverctl(args...); code != 1 || !strings.Contains(text, "or this command a token") {
+	if text, code := l.Cutoverctl(args...); code != 1 || !strings.Contains(text, "or use an API token") {
 		t.Errorf("exit code %d\n%s", code, text)
 	}
 	gateway.Passed()

@@ -77,8 +77,8 @@ func TestRedissURL(t *testing.T) {
 		what, ca, host string
 		says           []string
 	}{
-		{"a server of another CA", r.otherCA, "localhost", []string{fmt.Sprintf("redis at localhost:%d: ", r.port), "its certificate is not believed", "unknown authority", "SSL_CERT_FILE"}},
-		{"a server of another name", r.ca, "127.0.0.1", []string{"its certificate is not believed", "127.0.0.1"}},
+		{"a server of another CA", r.otherCA, "localhost", []string{fmt.Sprintf("redis at localhost:%d: ", r.port), "the server's certificate is not trusted", "unknown authority", "SSL_CERT_FILE"}},
+		{"a server of another name", r.ca, "127.0.0.1", []string{"the server's certificate is not trusted", "127.0.0.1"}},
 	} {
 		out, code := numbers(c.ca, c.host, "get", legacyNumber)
 		if code != 3 || strings.Contains(out, "legacy") {

@@ -75,7 +75,7 @@ func TestRedisTroubleUnderLoad(t *testing.T) {
 	t.Logf("%d calls, %d writes taken, %d not, %d revisions served", calls, w.taken, w.refused, revisions)
 	// All of it has happened, and has been noticed.
 	text := edge.Text()
-	for _, word := range []string{"the store was emptied", "another history"} {
+	for _, word := range []string{"Redis was flushed, replaced or rolled back", "Redis replication history changed"} {
 		if !strings.Contains(text, word) {
 			t.Errorf("the edge's log does not say %q: was there any trouble?", word)
 		}

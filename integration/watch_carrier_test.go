@@ -188,7 +188,7 @@ func TestTheWatchCallsByACarrier(t *testing.T) {
 	}
 
 	lab.Until(t, patience, "a call to go elsewhere", func() bool { return calls().Elsewhere > 0 })
-	if got := calls(); got.Failed+got.Uncarried+got.Unclear > 0 || !strings.Contains(got.Last, "came to no edge") {
+	if got := calls(); got.Failed+got.Uncarried+got.Unclear > 0 || !strings.Contains(got.Last, "without reaching an edge") {
 		t.Errorf("%+v", got)
 	}
 	if c.Phase != "flipped" || c.Watch.Finding != "works" {

@@ -83,7 +83,7 @@ func (w *town) approved(anna, bo person) {
 	})
 	w.until("lint to find no error", func() bool { // what was written reaches each edge's table a moment later
 		l, err := tells[admin.Lint](w.t.Context(), anna, e, "lint", "c-0")
-		if err != nil && strings.Contains(err.Error(), "no cutover") {
+		if err != nil && strings.Contains(err.Error(), "cutover c-0 not found") {
 			out, err := anna.asks(w.t.Context(), e, "plan", file) // lint has warnings: exit code 1
 			says = fmt.Sprint(out, err)
 			return false

@@ -115,7 +115,7 @@ func (d *desk) work(ctx context.Context, i int, r *rand.Rand) {
 			d.next(ctx, e, &c, r)
 		case !pauseFor(ctx, time.Duration(r.IntN(1500))*time.Millisecond):
 			return
-		case err != nil && strings.Contains(err.Error(), "no cutover"):
+		case err != nil && strings.Contains(err.Error(), " not found; to list cutovers"):
 			_, _ = d.anna.asks(ctx, e, "plan", file) // lint has warnings: exit code 1
 		case err != nil:
 			pauseFor(ctx, 300*time.Millisecond)

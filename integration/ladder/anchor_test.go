@@ -340,18 +340,18 @@ func TestOneWayAudioIsNoticed(t *testing.T) {
 		c, _ := s.talk()
 		s.a.TalkTo(s.b, time.Second)
 		s.a.Speaks(2 * time.Second)
-		if !strings.Contains(s.Log.String(), "one-way audio: callee is not heard") {
+		if !strings.Contains(s.Log.String(), "one-way audio: no audio from the callee") {
 			s.T.Errorf("two seconds of it, and the log is silent:\n%s", s.Log)
 		}
 		for range 100 {
 			s.b.Hears("a")
 		}
 		s.a.TalkTo(s.b, time.Second)
-		if !strings.Contains(s.Log.String(), "callee is heard") || strings.Contains(s.Log.String(), "caller is not heard") {
+		if !strings.Contains(s.Log.String(), "audio from the callee resumed") || strings.Contains(s.Log.String(), "no audio from the caller") {
 			s.T.Errorf("%s", s.Log)
 		}
 		s.HangUp(c, s.s1)
-		s.noted("one-way audio: callee has not been heard for ", "two-way audio again: callee is heard after ", "media: from the caller 200 packets, 0.0% lost")
+		s.noted("one-way audio: no audio from the callee for ", "two-way audio restored: audio from the callee resumed after ", "media: from the caller 200 packets, 0.0% lost")
 		s.CDR(`"one_way":true,"one_way_ms":2`)
 		if strings.Count(s.CDRs.All()[0], `"one_way":true`) != 1 {
 			s.T.Errorf("both ends: %s", s.CDRs.All()[0])
@@ -435,7 +435,7 @@ func TestMediaPortsRunOut(t *testing.T) {
 		second := s.caller.InviteWith(speakops, s.a.SDP())
 		s.caller.Want("100")
 		second.AckFailure(s.caller.Want("503"))
-		if !strings.Contains(s.Log.String(), "media ports have run out") {
+		if !strings.Contains(s.Log.String(), "out of media ports") {
 			s.T.Errorf("no alarm: %s", s.Log)
 		}
 		if why := s.Edge.Health().Degraded; len(why) != 1 || why[0].Because != "media_ports" {
@@ -557,7 +557,7 @@ func TestDrainOfAnchoredCallsIsBounded(t *testing.T) {
 		if err := <-s.done; err != nil {
 			s.T.Error(err)
 		}
-		if !strings.Contains(s.Log.String(), "calls in progress are left behind") {
+		if !strings.Contains(s.Log.String(), "drain timed out with calls still in progress") {
 			s.T.Errorf("the log does not say so:\n%s", s.Log)
 		}
 		s.Start()

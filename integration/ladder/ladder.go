@@ -223,7 +223,7 @@ func (h *H) Stop() {
 func (h *H) sane() {
 	h.T.Helper()
 	for line := range strings.SplitSeq(h.Log.String(), "\n") {
-		if h.Faulty == "" && strings.Contains(line, "panic in a call") {
+		if h.Faulty == "" && strings.Contains(line, "panic while handling a call") {
 			h.T.Errorf("%s", strings.ReplaceAll(line, `\n`, "\n"))
 		}
 	}

@@ -25,7 +25,7 @@ func TestPanicCostsOneCall(t *testing.T) {
 		c.Inside("BYE")
 		s1.Reply(s1.Want("BYE"), 200)
 		caller.Want("200 BYE")
-		if n := strings.Count(h.Log.String(), "panic in a call"); n != 1 {
+		if n := strings.Count(h.Log.String(), "panic while handling a call"); n != 1 {
 			t.Errorf("%d panics logged, want 1", n)
 		}
 		if len(h.Decisions.All()) != 2 || len(h.CDRs.All()) != 2 || !strings.Contains(h.CDRs.All()[0], `"outcome":"internal_error","code":500`) {

@@ -231,7 +231,7 @@ func TestProviderEmergencyNumberOverTheLimit(t *testing.T) {
 		wait()
 		h.Check(caller.Want("404"), "Reason", `Q.850;cause=1;text="emergency_number"`)
 		s1.Silent()
-		if log := h.Log.String(); !strings.Contains(log, "level=ERROR") || !strings.Contains(log, "emergency number dialled") {
+		if log := h.Log.String(); !strings.Contains(log, "level=ERROR") || !strings.Contains(log, "emergency number dialed") {
 			t.Errorf("refused quietly:\n%s", log)
 		}
 		h.HangUp(c, s1)

@@ -48,7 +48,7 @@ func TestBrokenFloodIsAnsweredForAWhile(t *testing.T) {
 		if n := caller.answersTo(broken, 1); n != 1 {
 			t.Error("after ten seconds of peace a broken message is not answered any more")
 		}
-		for _, line := range []string{"reason=bad_request", `detail="Max-Forwards is given twice"`, "reason=per_source"} {
+		for _, line := range []string{"reason=bad_request", `detail="Max-Forwards appears more than once"`, "reason=per_source"} {
 			if !strings.Contains(h.Log.String(), line) {
 				t.Errorf("no %s in the log:\n%s", line, h.Log)
 			}
