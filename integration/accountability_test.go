@@ -109,6 +109,12 @@ func TestEveryChangeIsAccountable(t *testing.T) {
 			return l.Run(append(strings.Fields("numbers "+command), p.file("change.csv", text), "--config", l.WriteConfig("edge-1"))...)
 		}
 	}
+	shows := func(args, text string) action { // a change reaches the edge's number table asynchronously
+		return func() (out string, code int) {
+			lab.Until(t, patience, args+" to show "+text, func() bool { out, code = ctl(viv, args)(); return strings.Contains(out, text) })
+			return out, code
+		}
+	}
 	console := func(to string) action {
 		return func() (string, int) { return p.browse("numbers/"+free, url.Values{"to": {to}, "reason": {"outage"}}) }
 	}
@@ -142,8 +148,8 @@ func TestEveryChangeIsAccountable(t *testing.T) {
 		{name: "an operator requests one", number: free, do: ctl(anna, "override set "+free+" force_speakops --for 3d --reason trial"), code: conflict},
 		{name: "an operator approves it", number: free, do: ctl(anna, "numbers approve "+free+" --yes"), code: 4},
 		{name: "an approver approves it", number: free, do: ctl(bo, "numbers approve "+free+" --yes"), via: "api", entry: "approved by ops-bo; reason: trial"},
-		{name: "status shows it", number: free, do: ctl(viv, "status"), output: "force_speakops"},
-		{name: "the list shows it", number: free, do: ctl(viv, "override list"), output: "trial"},
+		{name: "status shows it", number: free, do: shows("status", "force_speakops")},
+		{name: "the list shows it", number: free, do: shows("override list", "trial")},
 
 		{name: "API deletes", number: free, do: ctl(anna, "numbers delete "+free+" --yes --reason moved"), via: "api", entry: "reason: moved"},
 		{name: "API re-creates on the other side", number: free, do: ctl(anna, "numbers set "+free+" routing_authority=speakops"), code: conflict, output: "last held by legacy"},

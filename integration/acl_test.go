@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -94,7 +93,7 @@ func TestLeastPrivilege(t *testing.T) {
 	l.Call("uac_answered", legacyNumber, "legacy-a").Passed()
 	gateway.Passed()
 	for _, name := range []string{"decisions", "cdr"} {
-		lab.Until(t, 10*time.Second, "the record in the stream of "+name, func() bool { return rdb.XLen(ctx, "lab:records:"+name).Val() == 1 })
+		lab.Until(t, patience, "the record in the stream of "+name, func() bool { return rdb.XLen(ctx, "lab:records:"+name).Val() == 1 })
 	}
 	if text := edge.Text(); strings.Contains(text, "NOPERM") {
 		t.Errorf("the edge was refused something:\n%s", text)
@@ -142,12 +141,12 @@ func TestEdgeUserSharesLimitsAndSendsRecords(t *testing.T) {
 	gateway := l.Gateway("legacy-a", "uas_answered", 1)
 	l.Call("uac_answered", legacyNumber, "legacy-a").Passed()
 	gateway.Passed()
-	lab.Until(t, 20*time.Second, "the edge's share of the trunk's limit in Redis", func() bool {
+	lab.Until(t, patience, "the edge's share of the trunk's limit in Redis", func() bool {
 		_, ok := rdb.HGetAll(ctx, "lab:{limits}:qa").Val()["e:lab-1"]
 		return ok
 	})
 	for _, name := range []string{"decisions", "cdr"} {
-		lab.Until(t, 20*time.Second, "the call in the stream of "+name, func() bool {
+		lab.Until(t, patience, "the call in the stream of "+name, func() bool {
 			return strings.Contains(fmt.Sprint(rdb.XRange(ctx, "lab:records:"+name, "-", "+").Val()), strings.TrimPrefix(legacyNumber, "+"))
 		})
 	}
@@ -182,7 +181,7 @@ func TestMissingRightIsNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	edge := l.Start("edge")
-	lab.Until(t, 10*time.Second, "the edge to say what is missing", func() bool {
+	lab.Until(t, patience, "the edge to say what is missing", func() bool {
 		text := edge.Text()
 		return strings.Contains(text, "permission denied (") && strings.Contains(text, "'info'") && strings.Contains(text, "+info")
 	})
@@ -204,7 +203,7 @@ func TestNumbersAreLookedUpDuringTheFirstLoad(t *testing.T) {
 	}
 	edge := l.Start("edge")
 	ping := l.Peer("udp", "127.0.0.1", 0)
-	lab.Until(t, 20*time.Second, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
+	lab.Until(t, patience, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
 	gateway := l.Gateway("legacy-a", "uas_answered", 2)
 	for range 2 {
 		l.Call("uac_answered", legacyNumber, "legacy-a").Passed()

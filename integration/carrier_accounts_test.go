@@ -152,6 +152,7 @@ func TestCarrierAccountsAreCheckedAndImported(t *testing.T) {
 			return o.CarrierOrder.Status == "exception" && len(o.CarrierOrder.UnknownFields) == 1
 		})
 	}
+	f.journaled("carrier_field_unknown")
 	shown := f.prints([]string{"unknown fields from the carrier: data.risk_hold"}, 0, "orders", "show", "telnyx-tx-7005")
 	journal := f.does(viv, 0, 0, "journal", "--json")
 	if strings.Count(journal, `"kind": "carrier_field_unknown"`) != 1 || strings.Contains(shown+journal, carriersim.NewValue) {

@@ -92,7 +92,7 @@ var callHabits = []callHabit{
 		case c := <-next:
 			k.up = lab.NewPeer(k.t, c)
 			k.takes("BYE")
-		case <-time.After(10 * time.Second):
+		case <-time.After(patience):
 			k.t.Errorf("%s: nobody connects to %s for the BYE", k.known, k.contact)
 		}
 	}},
@@ -267,7 +267,7 @@ func (k *carrierCall) takes(method string) (got string) {
 // hears waits for the call's message that begins so and has the last request's number.
 func (k *carrierCall) hears(p *lab.Peer, begins string) (message string) {
 	k.t.Helper()
-	lab.Until(k.t, 10*time.Second, fmt.Sprintf("%s of %s (%s)", begins, k.id, k.known), func() bool {
+	lab.Until(k.t, patience, fmt.Sprintf("%s of %s (%s)", begins, k.id, k.known), func() bool {
 		for _, m := range p.Heard(k.id) {
 			if strings.HasPrefix(m, begins) && strings.HasPrefix(lab.Header(m, "CSeq"), fmt.Sprintf("%d ", k.cseq)) {
 				message = m

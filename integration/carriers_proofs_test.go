@@ -6,7 +6,6 @@ import (
 	"net"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/icholy/digest"
 
@@ -32,7 +31,7 @@ func TestCarriersGiveThePassword(t *testing.T) {
 			invite := func(more string) (code int, answer string) {
 				id := lab.Serial()
 				p.Send(strings.Replace(p.Request("INVITE", legacyNumber, id, told+": 486 Busy Here\r\n"+more), "SIP/2.0/TCP", "SIP/2.0/"+strings.ToUpper(transport), 1))
-				code, answer = p.Final(id, 10*time.Second)
+				code, answer = p.Final(id, patience)
 				p.Send(p.Ack(answer))
 				return code, answer
 			}
@@ -72,14 +71,14 @@ func TestCarriersShowCertificates(t *testing.T) {
 			if c.shows != nil {
 				cfg.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return c.shows, nil }
 			}
-			d := &net.Dialer{Timeout: 3 * time.Second, LocalAddr: &net.TCPAddr{IP: net.ParseIP(c.from)}}
+			d := &net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.ParseIP(c.from)}}
 			conn, err := tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", b.secure), cfg)
 			if err != nil {
 				t.Fatal(err)
 			}
 			p, id := lab.NewPeer(t, conn), lab.Serial()
 			p.Send(strings.Replace(p.Request("INVITE", legacyNumber, id, told+": 486 Busy Here\r\n"), "SIP/2.0/TCP", "SIP/2.0/TLS", 1))
-			code, answer := p.Final(id, 10*time.Second)
+			code, answer := p.Final(id, patience)
 			if code != 486 {
 				t.Errorf("%d, want the gateway's 486\n%s", code, answer)
 			}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -72,7 +71,7 @@ func (b *carriers) peer(t *testing.T, from, transport string) *lab.Peer {
 	if transport != "tls" {
 		return b.l.For(t).Peer(transport, from, 0)
 	}
-	d := &net.Dialer{Timeout: 3 * time.Second, LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
+	d := &net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
 	c, err := tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", b.secure), &tls.Config{RootCAs: b.ca.pool(), ServerName: "edge.example.com"})
 	if err != nil {
 		t.Fatal(err)
@@ -125,7 +124,7 @@ func (h habit) play(t *testing.T, b *carriers, transport string, gateways []*lab
 		request = h.edit(request)
 	}
 	p.Send(request)
-	code, final := p.Final(id, 10*time.Second)
+	code, final := p.Final(id, patience)
 	if code != want {
 		t.Errorf("%s: it hears %d, want %d\n%s\n%s", h.known, code, want, request, final)
 	}
@@ -135,7 +134,7 @@ func (h habit) play(t *testing.T, b *carriers, transport string, gateways []*lab
 	if h.again {
 		p := b.peer(t, second(b.from[h.carrier]), transport)
 		p.Send(strings.Replace(request, "branch=z9hG4bK", "branch=z9hG4bK2", 1))
-		if code, final := p.Final(id, 10*time.Second); code != want {
+		if code, final := p.Final(id, patience); code != want {
 			t.Errorf("%s: its second address hears %d, want %d\n%s", h.known, code, want, final)
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
@@ -52,7 +51,7 @@ func newCollector(t *testing.T) *otelCollector {
 		}
 	})
 	for _, at := range []string{c.grpc, c.http} {
-		lab.Until(t, 20*time.Second, "the Collector to listen", func() bool {
+		lab.Until(t, patience, "the Collector to listen", func() bool {
 			conn, err := net.Dial("tcp", at)
 			if err == nil {
 				conn.Close()
@@ -120,19 +119,23 @@ func TestCollectorReadsTraces(t *testing.T) {
 				for _, g := range all {
 					g.Passed()
 				}
-				out, code := l.CutoverctlAs(token, "calls", "--json", "--limit", "1")
-				var list struct{ Calls []ladder.Call }
-				if err := json.Unmarshal([]byte(out), &list); err != nil || code != 0 || len(list.Calls) != 1 {
-					t.Fatalf("cutoverctl calls: exit code %d, %v\n%s", code, err, out)
-				}
-				return list.Calls[0]
+				lab.Until(t, patience, "the end of the call to be recorded", func() bool {
+					out, code := l.CutoverctlAs(token, "calls", "--json", "--limit", "1")
+					var list struct{ Calls []ladder.Call }
+					if err := json.Unmarshal([]byte(out), &list); err != nil || code != 0 || len(list.Calls) != 1 {
+						t.Fatalf("cutoverctl calls: exit code %d, %v\n%s", code, err, out)
+					}
+					one = list.Calls[0]
+					return one.State != ladder.Open && one.State != ladder.Answered
+				})
+				return one
 			}
 
 			answered := play("uac_failover", map[string]string{"legacy-a": "uas_unavailable", "legacy-b": "uas_answered"})
 			failed := play("uac_gateways_failed", map[string]string{"legacy-a": "uas_unavailable", "legacy-b": "uas_unavailable"})
-			lab.Until(t, 20*time.Second, "spans of the call that failed", func() bool { return len(c.spans(t, failed.TraceID)) == 3 })
+			lab.Until(t, patience, "spans of the call that failed", func() bool { return len(c.spans(t, failed.TraceID)) == 3 })
 			if sample == 1 {
-				lab.Until(t, 20*time.Second, "spans of the call that was answered", func() bool { return len(c.spans(t, answered.TraceID)) == 3 })
+				lab.Until(t, patience, "spans of the call that was answered", func() bool { return len(c.spans(t, answered.TraceID)) == 3 })
 				judge(t, edge, &answered, c.spans(t, answered.TraceID), "503", "200")
 			} else if got := c.spans(t, answered.TraceID); len(got) != 0 {
 				t.Errorf("spans of a call that went well and is not sampled: %v", got)

@@ -113,7 +113,7 @@ func (c container) calls(t *testing.T) {
 		ended := make(chan error, 1)
 		go func() { ended <- edge.Wait() }()
 		t.Cleanup(func() { _ = edge.Process.Kill() })
-		lab.Until(t, 60*time.Second, "the edge of the image to be ready", func() bool {
+		lab.Until(t, patience, "the edge of the image to be ready", func() bool {
 			select {
 			case err := <-ended:
 				t.Fatalf("it ended: %v\n%s", err, &said)

@@ -156,6 +156,16 @@ func answer[T any](p *party, who string, edge int, args ...string) T {
 	return v
 }
 
+// awaitCutover waits until cutover c-7 satisfies ok at an edge. A command returns when its own edge
+// has applied the change; the other edges follow.
+func (p *party) awaitCutover(edge int, what string, ok func(*admin.Cutover) bool) {
+	p.t.Helper()
+	lab.Until(p.t, patience, fmt.Sprintf("c-7 to be %s at edge %d", what, edge+1), func() bool {
+		c := answer[admin.Cutover](p, viv, edge, "cutovers", "c-7")
+		return ok(&c)
+	})
+}
+
 // acknowledge takes upon a person whatever lint warns of.
 func (p *party) acknowledge(cutover string) {
 	p.t.Helper()
@@ -249,9 +259,7 @@ func TestACutoverByTwoPeople(t *testing.T) {
 	p := openParty(t, 10, mayRescue...)
 	p.armed(later())
 	p.rescued(1, "legacy", "uas_gone", "speakops-a")
-	if got := answer[admin.Cutover](p, viv, 1, "cutovers", "c-7"); got.Phase != "armed" || len(got.Steps) != 1 {
-		t.Errorf("armed: %+v", got)
-	}
+	p.awaitCutover(1, "armed with one step", func(c *admin.Cutover) bool { return c.Phase == "armed" && len(c.Steps) == 1 })
 	at := p.soon()
 	p.edges[1].Signal(syscall.SIGTERM)
 	if _, ended := p.edges[1].Wait(patience); !ended {
@@ -291,9 +299,7 @@ func TestACutoverByTwoPeople(t *testing.T) {
 		t.Errorf("the journal: %+v", v)
 	}
 	for _, kind := range []string{"planned", "rehearsed", "approved", "arm_committed", "first_call", "cutover_flipped", "cutover_rolled_back"} {
-		if out := p.does(viv, 2, 0, "journal"); !strings.Contains(out, kind) {
-			t.Errorf("the journal has no %s\n%s", kind, out)
-		}
+		lab.Until(t, patience, kind+" in the journal", func() bool { return strings.Contains(p.does(viv, 2, 0, "journal"), kind) })
 	}
 	p.proved("2 flips; 3 calls checked against them", "1 call by the exception rescue_early_disconnect", "1 call by the exception fallback_after_cut")
 }
@@ -357,9 +363,10 @@ func TestACutoverSettles(t *testing.T) {
 		return n.RoutingAuthority == "speakops" && n.CurrentServingProvider == "speakops" && n.PortingState == "settled"
 	})
 	p.everywhere("the answer as it was", "speakops")
-	if got := answer[admin.Order](p, viv, 1, "orders", "show", "o-1007"); got.PortingState != "settled" || got.Cutover != "" {
-		t.Errorf("the order: %+v", got)
-	}
+	lab.Until(t, patience, "the order to be settled", func() bool {
+		o := answer[admin.Order](p, viv, 1, "orders", "show", "o-1007")
+		return o.PortingState == "settled" && o.Cutover == ""
+	})
 }
 
 // What the world holds against a port is written only after the flip is off; then
@@ -376,9 +383,7 @@ func TestAnExceptionDisarms(t *testing.T) {
 	if got.PortingState != "jeopardy" || got.Cutover != "" {
 		t.Errorf("the order: %+v", got)
 	}
-	if c := answer[admin.Cutover](p, viv, 0, "cutovers", "c-7"); c.Phase != "cancelled" || len(c.Steps) != 0 || c.Revision != nil {
-		t.Errorf("the cutover: %+v", c)
-	}
+	p.awaitCutover(0, "off the schedule", func(c *admin.Cutover) bool { return c.Phase == "cancelled" && len(c.Steps) == 0 && c.Revision == nil })
 	lab.Until(t, patience, "the records to say so", func() bool {
 		return answer[admin.NumberPage](p, viv, 1, "numbers", "get", "+12025550003").Numbers[0].PortingState == "jeopardy"
 	})
@@ -397,9 +402,7 @@ func TestAnExceptionDisarms(t *testing.T) {
 	p.does(anna, 2, 0, "rehearse", "c-7")
 	p.does(bo, 1, 0, "approve", "c-7", "--yes")
 	p.does(anna, 0, 0, "arm", "c-7", "--yes")
-	if c := answer[admin.Cutover](p, viv, 2, "cutovers", "c-7"); c.Phase != "armed" || len(c.Steps) != 0 {
-		t.Errorf("armed without an instant: %+v", c)
-	}
+	p.awaitCutover(2, "armed without a step", func(c *admin.Cutover) bool { return c.Phase == "armed" && len(c.Steps) == 0 })
 	p.does(anna, 1, 5, "move", "c-7", "--at", at.Add(5*time.Hour).UTC().Format(time.RFC3339), "--yes")
 	p.does(anna, 1, 0, "move", "c-7", "--at", at.Add(time.Minute).UTC().Format(time.RFC3339), "--yes")
 	p.does(anna, 2, 0, "flip", "c-7", "--yes")

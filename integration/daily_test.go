@@ -23,8 +23,21 @@ func (p *party) batch(who string, edge, n int, outcome string, args ...string) {
 	}
 }
 
+// revision waits until all edges have applied the same revision, and returns its number.
 func (p *party) revision() uint64 {
-	return answer[admin.CutoverList](p, viv, 0, "cutovers").Cutovers[0].Revision.Number
+	p.t.Helper()
+	var numbers [3]uint64
+	lab.Until(p.t, patience, "all edges to have the same revision", func() bool {
+		for edge := range numbers {
+			r := answer[admin.CutoverList](p, viv, edge, "cutovers").Cutovers[0].Revision
+			if r == nil {
+				return false
+			}
+			numbers[edge] = r.Number
+		}
+		return numbers[0] == numbers[1] && numbers[1] == numbers[2]
+	})
+	return numbers[0]
 }
 
 // Forty ports go from a spreadsheet to armed in two commands. They are then held past their time,
@@ -48,11 +61,13 @@ func TestFortyPorts(t *testing.T) {
 	for i, edge := range p.labs {
 		callers = append(callers, edge.CallAt("127.0.0.1", "uac_lossy", append(tolerant, "-s", fmt.Sprintf("+120255500%d3", i), "-r", "5", "-d", "300")...))
 	}
+	revision := p.revision()
 	inOneRevision := func(who, outcome string, args ...string) {
 		t.Helper()
-		before := p.revision()
-		if p.batch(who, 2, ports, outcome, args...); p.revision() != before+1 {
-			t.Errorf("%s took %d revisions", args[0], p.revision()-before)
+		before := revision
+		p.batch(who, 2, ports, outcome, args...)
+		if revision = p.revision(); revision != before+1 {
+			t.Errorf("%s took %d revisions", args[0], revision-before)
 		}
 	}
 	flip := time.Now().Add(30 * time.Second)
@@ -103,8 +118,12 @@ func TestSwitch(t *testing.T) {
 		gateway.Passed()
 
 		lab.Until(t, patience, "the switch to settle", func() bool { return answer[admin.Cutover](p, viv, 0, "cutovers", command[2]).Phase == "settled" })
-		record := p.does(viv, 0, 0, "numbers", "get", number, "--json")
-		for _, field := range []string{`"routing_authority": "` + side + `"`, `"porting_state": "foc_confirmed"`, `"current_serving_provider": "north"`} {
+		var record string
+		lab.Until(t, patience, "the record to reach the edge", func() bool {
+			record = p.does(viv, 0, 0, "numbers", "get", number, "--json")
+			return strings.Contains(record, `"routing_authority": "`+side+`"`)
+		})
+		for _, field := range []string{`"porting_state": "foc_confirmed"`, `"current_serving_provider": "north"`} {
 			if !strings.Contains(record, field) {
 				t.Errorf("the record lacks %s:\n%s", field, record)
 			}

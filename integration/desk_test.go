@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -70,7 +69,7 @@ func TestDesk(t *testing.T) {
 	ctl("anna", 1, "to move a number to the other side, use `cutoverctl flip`", "numbers", "set", legacyNumber, "routing_authority=speakops")
 	ctl("anna", 1, "legacy_root", "numbers", "set", legacyNumber, "legacy_root=elsewhere")
 	ctl("anna", 0, "updated", "numbers", "set", legacyNumber, "customer_assignment=cust-9")
-	lab.Until(t, 10*time.Second, "the edit to be followed", func() bool {
+	lab.Until(t, patience, "the edit to be followed", func() bool {
 		out, _ := l.Cutoverctl("numbers", "get", legacyNumber, "--token", tokens["viv"])
 		return strings.Contains(out, "cust-9")
 	})
@@ -97,7 +96,8 @@ func TestDesk(t *testing.T) {
 	if out := ctl("viv", 0, legacyNumber, "explain", "--file", file); strings.Contains(out, "would be routed differently") {
 		t.Errorf("a recorded call would be decided otherwise\n%s", out)
 	}
-	if log := edge.Text(); !strings.Contains(log, `"actor":"anna"`) || strings.Contains(log, tokens["anna"]) {
-		t.Error("the log does not name who changed something, or holds a token")
+	edge.UntilLogged(`"actor":"anna"`)
+	if strings.Contains(edge.Text(), tokens["anna"]) {
+		t.Error("the log contains a token")
 	}
 }

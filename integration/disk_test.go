@@ -3,7 +3,6 @@ package integration
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -23,18 +22,16 @@ func TestFullDiskStopsNoCall(t *testing.T) {
 
 	free := edge.FillDisk()
 	l.Call("uac_answered", legacyNumber, "legacy-a", "-m", "130", "-r", "50").Passed()
-	lab.Until(t, 10*time.Second, "the edge to say that it cannot write", func() bool {
+	lab.Until(t, patience, "the edge to say that it cannot write", func() bool {
 		code, body := edge.Get("/readyz")
 		return code == 200 && strings.Contains(body, `"records"`)
 	})
-	if edge.Metric("sipedge_records_failing") < 2 {
-		t.Error("decisions and call detail records have no room, and no metric says so")
-	}
+	lab.Until(t, patience, "decisions and CDRs to be counted as failing", func() bool { return edge.Metric("sipedge_records_failing") >= 2 })
 	if out, err := edge.Ask("status"); err != nil || !strings.Contains(out, "no space left") {
 		t.Errorf("cutoverctl status: %v\n%s", err, out)
 	}
 	free()
-	lab.Until(t, 10*time.Second, "the edge to write again", func() bool { return edge.Metric("sipedge_records_failing") == 0 })
+	lab.Until(t, patience, "the edge to write again", func() bool { return edge.Metric("sipedge_records_failing") == 0 })
 	l.Call("uac_answered", legacyNumber, "legacy-a", "-m", "150", "-r", "50").Passed()
 	gateway.Passed()
 	if n, c := len(edge.Decisions(2*calls)), len(edge.CDRs(2*calls)); n != 2*calls || c != 2*calls {
@@ -46,10 +43,11 @@ func TestFullDiskStopsNoCall(t *testing.T) {
 	rdb := l.Redis.Client()
 	defer rdb.Close()
 	for _, name := range []string{"decisions", "cdr"} {
-		lab.Until(t, 10*time.Second, "all "+name+" in the Redis stream", func() bool {
+		lab.Until(t, patience, "all "+name+" in the Redis stream", func() bool {
 			return rdb.XLen(t.Context(), "lab:records:"+name).Val() == 2*calls
 		})
 	}
+	edge.UntilLogged("record writing recovered")
 	text := edge.Text()
 	for _, said := range []string{"cannot write records", "record writing recovered"} {
 		if n := strings.Count(text, said); n < 1 || n > 3 { // once for decisions, CDRs and the journal

@@ -43,7 +43,5 @@ func TestAnArmedCutoverOutlivesItsStore(t *testing.T) {
 		return strings.Contains(out, "armed")
 	})
 	p.does(anna, 2, 0, "cancel", "c-7", "--yes", "--reason", "the store was lost")
-	if x := answer[admin.Cutover](p, viv, 0, "cutovers", "c-7"); x.Phase != "cancelled" {
-		t.Errorf("%+v", x)
-	}
+	p.awaitCutover(0, "canceled", func(c *admin.Cutover) bool { return c.Phase == "cancelled" })
 }

@@ -81,6 +81,7 @@ cutover: { id: c-7, purpose: port_in, mode: on_evidence, window_open: "%s", wind
 		callTo(number, "carrier-two.example")
 		lab.Until(t, patience, "somebody to be told of "+number, func() bool { return strings.Contains(ctl(0, "status"), "calls to "+number+" are arriving from") })
 	}
+	lab.Until(t, patience, "both numbers in the journal", func() bool { return strings.Count(ctl(0, "journal"), "ported_unplanned") >= 2 })
 	if out := ctl(0, "journal"); strings.Count(out, "ported_unplanned") != 2 {
 		t.Errorf("two numbers came unplanned\n%s", out)
 	}

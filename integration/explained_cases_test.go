@@ -206,7 +206,7 @@ func atTheDoor(add adder) {
 	add("more calls at once than the trunk may have", func(s *stage) {
 		p := s.caller("127.0.0.12")
 		p.Send(p.Request("INVITE", numberOf("limited"), lab.Serial(), ""))
-		p.Final("SIP/2.0 18", 300*time.Millisecond)
+		s.await(p, "SIP/2.0 100")
 		s.call("127.0.0.12", numberOf("limited"))
 	}, "the trunk exceeded its concurrent call limit", "calls", "--trunk", "narrow", "--state", "refused")
 	add("more calls at once than the number may have", func(s *stage) {
@@ -230,14 +230,14 @@ func atTheDoor(add adder) {
 		p, id := s.caller("127.0.3.5"), lab.Serial()
 		invite := p.Request("INVITE", numberOf("twice"), id, "")
 		p.Send(invite)
-		p.Final("SIP/2.0 18", 2*time.Second)
+		s.await(p, "SIP/2.0 100")
 		p.Send(strings.Replace(invite, "branch=z9hG4bK", "branch=z9hG4bKother", 1))
-		p.Final("SIP/2.0 482", 2*time.Second)
+		s.await(p, "SIP/2.0 482")
 	}, "the same request arrived over two paths", all...)
 	add("a wrong password", func(s *stage) {
 		p, id := s.caller("127.0.0.14"), lab.Serial()
 		p.Send(p.Request("INVITE", numberOf("half"), id, ""))
-		_, asked := p.Final(id, 5*time.Second)
+		_, asked := p.Final(id, patience)
 		p.Send(p.Ack(asked))
 		challenge, err := digest.ParseChallenge(lab.Header(asked, "Proxy-Authenticate"))
 		if err != nil {
@@ -251,7 +251,7 @@ func atTheDoor(add adder) {
 		}
 		again := lab.Serial()
 		p.Send(p.Request("INVITE", numberOf("half"), again, "Proxy-Authorization: "+c.String()+"\r\n"))
-		p.Final(again, 5*time.Second)
+		p.Final(again, patience)
 	}, "the trunk's username or password is wrong", all...)
 	add("somebody who is no trunk", func(s *stage) {
 		p := s.caller("127.128.0.1")

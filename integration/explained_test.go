@@ -51,8 +51,19 @@ func (s *stage) call(from, number string, more ...string) {
 	p := s.caller(from)
 	id := lab.Serial()
 	p.Send(p.Request("INVITE", number, id, strings.Join(more, "")))
-	if _, answer := p.Final(id, 12*time.Second); answer != "" {
+	if _, answer := p.Final(id, patience); answer != "" {
 		p.Send(p.Ack(answer))
+	}
+}
+
+// await waits until p has received a message that contains text. Unlike lab.Until, it may be called
+// from any goroutine.
+func (s *stage) await(p *lab.Peer, text string) {
+	for deadline := time.Now().Add(patience); len(p.Heard(text)) == 0; time.Sleep(5 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			s.t.Errorf("%s did not receive %q", p.Local(), text)
+			return
+		}
 	}
 }
 
@@ -61,7 +72,7 @@ func (s *stage) offer(from, number, sdp string) {
 	p, id := s.caller(from), lab.Serial()
 	invite, _ := strings.CutSuffix(p.Request("INVITE", number, id, "Content-Type: application/sdp\r\n"), "Content-Length: 0\r\n\r\n")
 	p.Send(fmt.Sprintf("%sContent-Length: %d\r\n\r\n%s", invite, len(sdp), sdp))
-	if _, answer := p.Final(id, 12*time.Second); answer != "" {
+	if _, answer := p.Final(id, patience); answer != "" {
 		p.Send(p.Ack(answer))
 	}
 }
@@ -165,6 +176,7 @@ func newStage(t *testing.T) *stage {
 		lab.Edit{Old: "# No probes:", New: strings.ReplaceAll(explainedTrunks, "{password}", password) + "# No probes:"},
 		lab.Edit{Old: `sources: [ "127.0.0.0/8" ]`, New: `sources: [ "127.0.0.0/9" ]`}, // who comes from above is nobody's trunk
 		lab.Edit{Old: "admin:\n", New: "numbers: { max_staleness: 8s }\n\nadmin:\n"},
+		lab.Edit{Old: "drain_timeout: 20s", New: "drain_timeout: 5m"},
 		lab.Edit{Old: "ports: 30000-30998", New: "ports: 32700-32707"},
 		lab.Edit{Old: "defaults: {", New: strings.NewReplacer("{closed}", fmt.Sprint(closed), "{tls}", fmt.Sprint(stranger)).Replace(explainedRoutes) + "defaults: {"},
 		lab.Edit{Old: "per_number: { cps: 0, concurrent: 0 }", New: "per_number: { cps: 0, concurrent: 3 }"},
@@ -266,15 +278,21 @@ func readFile(t *testing.T, name string) []byte {
 // every time.
 func (s *stage) tells(t *testing.T, f failure, table *strings.Builder) {
 	command := strings.Join(f.ask, " ")
-	if s.said[command] == "" {
-		out, err := s.e.Ask(f.ask...)
-		if err != nil {
+	out := s.said[command]
+	find := func() int {
+		return slices.IndexFunc(strings.Split(out, "\n"), func(line string) bool { return strings.Contains(line, f.line) && strings.Contains(line, f.number) })
+	}
+	// An edge records a call after it has responded. Once the test has failed, each command runs only once.
+	for deadline := time.Now().Add(patience); find() < 0 && time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
+		var err error
+		if out, err = s.e.Ask(f.ask...); err != nil {
 			t.Errorf("cutoverctl %s: %v\n%s", command, err, out)
 		}
-		s.said[command] = out
+		if s.said[command] = out; t.Failed() {
+			break
+		}
 	}
-	out := s.said[command]
-	i := slices.IndexFunc(strings.Split(out, "\n"), func(line string) bool { return strings.Contains(line, f.line) && strings.Contains(line, f.number) })
+	i := find()
 	if i < 0 {
 		t.Errorf("%s: cutoverctl %s: nothing tells %q of %s in\n%s", f.what, command, f.line, f.number, out)
 		return
@@ -305,7 +323,7 @@ func (s *stage) withAStaleTable(t *testing.T, table *strings.Builder) {
 	s.l.Redis.Signal(syscall.SIGSTOP)
 	defer s.l.Redis.Signal(syscall.SIGCONT)
 	defer clear(s.said) // what comes is another time
-	lab.Until(t, 20*time.Second, "the table to be stale", func() bool {
+	lab.Until(t, patience, "the table to be stale", func() bool {
 		time.Sleep(200 * time.Millisecond) // the edge bounds how often anybody may ask
 		return s.e.Metric("sipedge_table_age_seconds") > 9
 	})
@@ -315,14 +333,17 @@ func (s *stage) withAStaleTable(t *testing.T, table *strings.Builder) {
 	s.tells(t, failure{what: "the same, asked of the decision", ask: []string{"explain", "+12025580003"}, line: "because=table_stale"}, table)
 }
 
-// whileDraining stops the edge while a call rings: new ones are refused, and the
+// whileDraining stops the edge while a call is up: new ones are refused, and the
 // desk still answers.
 func (s *stage) whileDraining(t *testing.T, table *strings.Builder) {
+	s.mu.Lock()
+	s.codes[numberOf("rings")] = "200 OK" // a call that only rings would time out and end the drain
+	s.mu.Unlock()
 	p := s.caller("127.0.0.1")
 	p.Send(p.Request("INVITE", numberOf("rings"), lab.Serial(), ""))
-	lab.Until(t, 5*time.Second, "the call to ring", func() bool { return len(p.Heard("SIP/2.0 180")) > 0 })
+	lab.Until(t, patience, "the call to be answered", func() bool { return len(p.Heard("SIP/2.0 200")) > 0 })
 	s.e.Signal(syscall.SIGTERM)
-	lab.Until(t, 5*time.Second, "the edge to drain", func() bool { code, _ := s.e.Get("/readyz"); return code == 503 })
+	lab.Until(t, patience, "the edge to drain", func() bool { code, _ := s.e.Get("/readyz"); return code == 503 })
 	s.call("127.0.0.1", "+12025580001")
 	s.tells(t, failure{what: "the edge is stopping", ask: []string{"calls", "--number", "+12025580001"}, line: "the edge is shutting down"}, table)
 	s.e.Kill()
@@ -332,7 +353,7 @@ func (s *stage) whileDraining(t *testing.T, table *strings.Builder) {
 func (s *stage) withoutNumbers(t *testing.T, table *strings.Builder) {
 	s.l.Redis.Kill()
 	s.e = s.l.Start("empty")
-	lab.Until(t, 20*time.Second, "the edge to listen", func() bool { return s.caller("127.0.0.1").Ping() == 503 })
+	lab.Until(t, patience, "the edge to listen", func() bool { return s.caller("127.0.0.1").Ping() == 503 })
 	s.call("127.0.0.1", "+12025580002")
 	s.tells(t, failure{what: "Redis is away and nothing was on disk", ask: []string{"calls", "--number", "+12025580002"}, line: "this edge is not a serving member of the fleet"}, table)
 	s.tells(t, failure{what: "the same, asked of the edge", ask: []string{"status"}, line: "table_not_loaded"}, table)

@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -24,7 +23,7 @@ func TestCarrierIsSetUpByItsFirstCall(t *testing.T) {
 			}
 			p, id := call()
 			var line []string
-			lab.Until(t, 10*time.Second, "cutoverctl to name the carrier", func() bool {
+			lab.Until(t, patience, "cutoverctl to name the carrier", func() bool {
 				out, _ := l.Cutoverctl("limits")
 				line = regexp.MustCompile(`(?m)^ *(- \{ id: .*"127\.0\.1\.1".*)$`).FindStringSubmatch(out)
 				return line != nil
@@ -34,12 +33,12 @@ func TestCarrierIsSetUpByItsFirstCall(t *testing.T) {
 			}
 			l.Edit("\ntrunks:\n", "\ntrunks:\n  "+line[1]+"\n")
 			edge.Reload()
-			lab.Until(t, 10*time.Second, "the trunk to be there", func() bool {
+			lab.Until(t, patience, "the trunk to be there", func() bool {
 				out, _ := l.Cutoverctl("trunks")
 				return strings.Contains(out, "generic-127.0.1.1")
 			})
 			p, id = call()
-			code, answer := p.Final(id, 5*time.Second)
+			code, answer := p.Final(id, patience)
 			if code != 486 {
 				t.Errorf("with %s its call gets %d, want the gateway's 486\n%s", line[1], code, answer)
 			}

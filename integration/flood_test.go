@@ -40,7 +40,9 @@ func TestAFloodIsSeenInAnyQueue(t *testing.T) {
 			outside, other := b.startEdge(t)
 			flood, calm := callUntilTheEnd(t, b.network, outside, 20), callUntilTheEnd(t, "udp", other, 1)
 			callUntilTheEnd(t, b.network, outside, 1) // another socket or connection of the flooded listener
-			lab.Until(t, 20*time.Second, "refusals of the flood", func() bool { return flood.refused.Load() > 1000 })
+			lab.Until(t, patience, "refusals of the flood, and their effect on the other trunk", func() bool {
+				return flood.refused.Load() > 1000 && calm.carried.Load() > 0 && (!b.responses || calm.refused.Load() > 0)
+			})
 			if got := calm.refused.Load(); (got > 0) != b.responses || calm.carried.Load() == 0 {
 				t.Errorf("of the other trunk's calls %d were refused and %d carried", got, calm.carried.Load())
 			}

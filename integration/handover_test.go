@@ -59,9 +59,9 @@ func TestMediaOutlivesAPlannedRestart(t *testing.T) {
 			}
 		})
 	}
-	lab.Until(t, 5*time.Second, "both to hear each other", func() bool { return len(a.heard()) > 20 && len(b.heard()) > 20 })
+	lab.Until(t, patience, "both to hear each other", func() bool { return len(a.heard()) > 20 && len(b.heard()) > 20 })
 	stands := standing{up: calls + 1, dialogs: calls + 1, anchored: calls + 1, ports: 2 * (calls + 1)}
-	lab.Until(t, 10*time.Second, "all calls to be up", func() bool { return standingOf(t, edge) == stands })
+	lab.Until(t, patience, "all calls to be up", func() bool { return standingOf(t, edge) == stands })
 	asked := time.Now()
 	edge.Signal(syscall.SIGUSR2)
 	if code, gone := edge.Wait(10 * time.Second); !gone || code != 0 {
@@ -74,7 +74,7 @@ func TestMediaOutlivesAPlannedRestart(t *testing.T) {
 		t.Errorf("calls held %+v, and after the restart %+v", stands, got)
 	}
 	t.Logf("%d calls were up; asked to end until ready again: %v", calls+1, ready.Sub(asked).Round(time.Millisecond))
-	lab.Until(t, 10*time.Second, "both to hear each other again", func() bool { return len(a.heard()) > before["caller"]+50 && len(b.heard()) > before["callee"]+50 })
+	lab.Until(t, patience, "both to hear each other again", func() bool { return len(a.heard()) > before["caller"]+50 && len(b.heard()) > before["callee"]+50 })
 	for name, h := range map[string]*handset{"caller": a, "callee": b} {
 		got := h.heard()
 		gap := silence(got)

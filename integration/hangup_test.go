@@ -40,7 +40,7 @@ func TestCalledSideHangsUpOverTLS(t *testing.T) {
 	var before *lab.Peer
 	var connections []net.Conn
 	for _, over := range []string{"the same connection", "another connection", "a new connection"} {
-		d := &net.Dialer{Timeout: 3 * time.Second, LocalAddr: &net.TCPAddr{IP: net.ParseIP(byCertificate)}}
+		d := &net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.ParseIP(byCertificate)}}
 		c, err := tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", port), &tls.Config{RootCAs: ca.pool(), ServerName: "edge.example.com", Certificates: []tls.Certificate{*pair}})
 		if err != nil {
 			t.Fatal(err)
@@ -50,7 +50,7 @@ func TestCalledSideHangsUpOverTLS(t *testing.T) {
 		invite := strings.NewReplacer("SIP/2.0/TCP", "SIP/2.0/TLS", "Contact: <sip:peer@"+p.Local()+">", "Contact: <sip:"+id+"@"+listen.Addr().String()+";transport=tls>").
 			Replace(p.Request("INVITE", legacyNumber, id, ""))
 		p.Send(invite)
-		code, answer := p.Final(id, 5*time.Second)
+		code, answer := p.Final(id, patience)
 		if code != 200 {
 			t.Fatalf("%s: the call: %d, want 200\n%s", over, code, answer)
 		}
@@ -66,11 +66,11 @@ func TestCalledSideHangsUpOverTLS(t *testing.T) {
 			select {
 			case anew := <-opened:
 				p = lab.NewPeer(t, anew)
-			case <-time.After(10 * time.Second):
+			case <-time.After(patience):
 				t.Fatal("nobody connects to the port that the carrier has named")
 			}
 		}
-		lab.Until(t, 10*time.Second, "the called side's BYE over "+over, func() bool { return len(p.Heard("BYE sip:"+id)) > 0 })
+		lab.Until(t, patience, "the called side's BYE over "+over, func() bool { return len(p.Heard("BYE sip:"+id)) > 0 })
 		p.Send(lab.Echo(p.Heard("BYE sip:" + id)[0], "200 OK"))
 		before = p
 	}

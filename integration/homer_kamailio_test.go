@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -95,7 +94,7 @@ func TestKamailioReadsHEP(t *testing.T) {
 			}
 			call, steps := mirrored(t, address)
 			if stream {
-				lab.Until(t, 10*time.Second, "the stream", func() bool { return len(h.packets()) >= len(steps) })
+				lab.Until(t, patience, "the stream", func() bool { return len(h.packets()) >= len(steps) })
 				c, err := net.Dial("udp4", k.address)
 				if err != nil {
 					t.Fatal(err)
@@ -107,7 +106,7 @@ func TestKamailioReadsHEP(t *testing.T) {
 					}
 				}
 			}
-			lab.Until(t, 20*time.Second, fmt.Sprintf("%d lines of Kamailio", len(steps)), func() bool { return len(k.lines(t)) >= len(steps) })
+			lab.Until(t, patience, fmt.Sprintf("%d lines of Kamailio", len(steps)), func() bool { return len(k.lines(t)) >= len(steps) })
 			lines := k.lines(t)
 			if len(lines) != len(steps) {
 				t.Fatalf("%d lines of %d messages", len(lines), len(steps))

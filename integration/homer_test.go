@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
@@ -76,18 +76,20 @@ func mirrored(t *testing.T, address string) (call string, list []ladder.Step) {
 	gateway := l.Gateway("legacy-a", "uas_answered", 1)
 	l.Call("uac_answered", legacyNumber, "legacy-a").Passed()
 	gateway.Passed()
-	out, code := l.CutoverctlAs(token, "ladder", "--number", legacyNumber, "--bodies", "--json")
 	var one ladder.Ladder
-	if err := json.Unmarshal([]byte(out), &one); err != nil || code != 0 {
-		t.Fatalf("cutoverctl ladder: exit code %d, %v\n%s", code, err, out)
-	}
-	for _, s := range one.Steps {
-		if s.Text != "" {
-			list = append(list, s)
+	lab.Until(t, patience, "the ladder to end with the response to the BYE", func() bool { // it is recorded after it is sent
+		out, code := l.CutoverctlAs(token, "ladder", "--number", legacyNumber, "--bodies", "--json")
+		one = ladder.Ladder{}
+		if err := json.Unmarshal([]byte(out), &one); err != nil || code != 0 {
+			t.Fatalf("cutoverctl ladder: exit code %d, %v\n%s", code, err, out)
 		}
-	}
+		list = slices.DeleteFunc(one.Steps, func(s ladder.Step) bool { return s.Text == "" })
+		return slices.ContainsFunc(list, func(s ladder.Step) bool {
+			return s.Out && lab.Status(s.Text) == 200 && strings.HasSuffix(lab.Header(s.Text, "CSeq"), "BYE")
+		})
+	})
 	if len(list) < 12 {
-		t.Fatalf("a ladder of %d messages\n%s", len(list), out)
+		t.Fatalf("a ladder of %d messages\n%+v", len(list), list)
 	}
 	return one.Call.Call, list
 }
@@ -98,7 +100,7 @@ func TestHomerGetsEveryMessage(t *testing.T) {
 	t.Parallel()
 	h := newHomer(t)
 	_, steps := mirrored(t, "tcp://"+h.Addr().String())
-	lab.Until(t, 10*time.Second, fmt.Sprintf("%d packets", len(steps)), func() bool { return len(h.packets()) >= len(steps) })
+	lab.Until(t, patience, fmt.Sprintf("%d packets", len(steps)), func() bool { return len(h.packets()) >= len(steps) })
 	packets := h.packets()
 	if len(packets) != len(steps) {
 		t.Errorf("%d packets of %d messages", len(packets), len(steps))

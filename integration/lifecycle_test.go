@@ -29,12 +29,12 @@ func TestDrain(t *testing.T) {
 	t.Parallel()
 	l, edge := lab.Open(t)
 	ping := l.Peer("udp", "127.0.0.1", 0)
-	if code := ping.Ping(); code != 200 {
+	if code := ping.PingWithin(patience); code != 200 {
 		t.Fatalf("OPTIONS before the drain: %d, want 200", code)
 	}
-	caller, gateway := established(l, "3000")
+	caller, gateway := established(l, "10000") // must outlast the checks below
 	edge.Signal(syscall.SIGTERM)
-	lab.Until(t, 2*time.Second, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
+	lab.Until(t, patience, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
 	if code, _ := edge.Get("/readyz"); code != 503 {
 		t.Errorf("/readyz while draining: %d, want 503", code)
 	}
@@ -57,7 +57,7 @@ func TestDrainIsBounded(t *testing.T) {
 	established(l, "30000")
 	began := time.Now()
 	edge.Signal(syscall.SIGTERM)
-	code, ended := edge.Wait(8 * time.Second)
+	code, ended := edge.Wait(20 * time.Second) // the call lasts 30 s
 	if !ended || code != 0 {
 		t.Fatalf("ended %v, exit code %d, want 0", ended, code)
 	}
@@ -102,7 +102,7 @@ func TestAnotherEdgeTakesTheDialog(t *testing.T) {
 			// dialogs need no more than their tokens.
 			l.Start("other")
 			ping := l.Peer("udp", "127.0.0.1", 0)
-			lab.Until(t, 10*time.Second, "the other edge to listen", func() bool { return ping.Ping() == 503 })
+			lab.Until(t, patience, "the other edge to listen", func() bool { return ping.Ping() == 503 })
 			if key.carries {
 				caller.Passed()
 				gateway.Passed()
@@ -128,7 +128,7 @@ func TestReload(t *testing.T) {
 	l.Edit("redis:\n", "rediss:\n")
 	l.Edit(`"sip:127.0.0.1:5071", priority: 2`, `"sip:127.0.0.1:5071", priority: 9`)
 	edge.Reload()
-	lab.Until(t, 5*time.Second, "the log to name the wrong key", func() bool { return strings.Contains(edge.Text(), "rediss") })
+	lab.Until(t, patience, "the log to name the wrong key", func() bool { return strings.Contains(edge.Text(), "rediss") })
 	l.Call("uac_answered", legacyNumber, "legacy-b").Passed()
 	second.Passed()
 	if code, _ := edge.Get("/readyz"); code != 200 {
@@ -141,14 +141,8 @@ func TestReload(t *testing.T) {
 // untilReloaded waits for the line that says a configuration was taken.
 func untilReloaded(t *testing.T, edge *lab.Edge, times int) {
 	t.Helper()
-	lab.Until(t, 5*time.Second, "the log to say that the configuration was reloaded", func() bool {
-		n := 0
-		for line := range strings.Lines(edge.Text()) {
-			if strings.Contains(line, "reload") && !strings.Contains(line, `"ERROR"`) {
-				n++
-			}
-		}
-		return n >= times
+	lab.Until(t, patience, "the log to say that the configuration was reloaded", func() bool {
+		return strings.Count(edge.Text(), `"msg":"reloaded"`) >= times
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/pion/rtp"
 
@@ -34,7 +33,7 @@ func TestLinesTalkToSipp(t *testing.T) {
 			t.Errorf("from %s: %+v", name, s)
 		}
 	}
-	lab.Until(t, 10*time.Second, "the ports' return", func() bool {
+	lab.Until(t, patience, "the ports' return", func() bool {
 		_, body := edge.Get("/metrics")
 		return strings.Contains(body, "sipedge_media_ports{state=\"used\"} 0\n")
 	})

@@ -147,7 +147,8 @@ func TestLookupsThroughTelnyxAPI(t *testing.T) {
 	s.prints(0, []string{"lookup", lookedUp, "--write"}, "updated")
 	s.prints(0, []string{"numbers", "get", lookedUp, "--json"}, `"lrn": "+12025559000"`, `"underlying_carrier": "North Telecom"`, `"routing_authority": "legacy"`)
 	out := s.prints(1, []string{"lookup", lookedUp, "--source", "broken", "--write"}, "unknown", "HTTP 401")
-	if log := s.edge.Text(); !strings.Contains(log, "lookup failed") || strings.Contains(out+log, "hunter2") {
+	s.edge.UntilLogged("lookup failed")
+	if log := s.edge.Text(); strings.Contains(out+log, "hunter2") {
 		t.Errorf("the failure must be logged without the key:\n%s%s", out, log)
 	}
 

@@ -53,20 +53,20 @@ func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	const all = 12
-	lab.Until(t, 20*time.Second, "the losses to be listed", func() bool { return lost(edge) == all })
+	lab.Until(t, patience, "the losses to be listed", func() bool { return lost(edge) == all })
 	if page.Numbers[0].PublicNumber != legacyNumber || page.Numbers[0].RoutingAuthority != "legacy" || page.Numbers[0].Revision == 0 {
 		t.Errorf("%+v", page.Numbers[0])
 	}
 
 	// A restart without Redis.
 	edge.Signal(syscall.SIGTERM)
-	if code, ended := edge.Wait(20 * time.Second); !ended || code != 0 {
+	if code, ended := edge.Wait(patience); !ended || code != 0 {
 		t.Fatalf("ended %v, exit code %d", ended, code)
 	}
 	l.Redis.Kill()
 	edge = l.Serve("edge")
 	// The table is older than any that may say "no such number" once that age has passed.
-	lab.Until(t, 20*time.Second, "/readyz to say how old the table is", func() bool {
+	lab.Until(t, patience, "/readyz to say how old the table is", func() bool {
 		code, body := edge.Get("/readyz")
 		return code == 200 && strings.Contains(body, "table_age")
 	})
@@ -77,7 +77,7 @@ func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 
 	l.Redis.Start(t) // empty, and without the users
 	shownUsers(t, l)
-	lab.Until(t, 30*time.Second, "the losses to be listed again", func() bool { return lost(edge) == all })
+	lab.Until(t, patience, "the losses to be listed again", func() bool { return lost(edge) == all })
 
 	// One of them someone has decided anew; it stays so.
 	rows := filepath.Join(l.Dir, "lost.jsonl")
@@ -91,7 +91,7 @@ func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 	if !strings.Contains(out, fmt.Sprintf("%d created, 0 updated, 0 deleted", all-1)) {
 		t.Errorf("reapply: %s", out)
 	}
-	lab.Until(t, 20*time.Second, "nothing to be lost", func() bool { return lost(edge) == 0 })
+	lab.Until(t, patience, "nothing to be lost", func() bool { return lost(edge) == 0 })
 	// The other way, for fleets without a writer. Done twice it is done once, with
 	// the answers of the first time.
 	if out, code := l.Run(append([]string{"numbers", "reapply", rows}, as(l, "sipedge-operator")...)...); code != 0 || !strings.Contains(out, fmt.Sprintf("%d created, 0 updated, 1 skipped because Redis has newer records", all-1)) {
@@ -102,7 +102,7 @@ func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 	}
 	// In step again, the edge may say that there is no such number.
 	p := l.Peer("udp", "127.0.0.1", 0)
-	lab.Until(t, 20*time.Second, "an unknown number to be refused for good", func() bool {
+	lab.Until(t, patience, "an unknown number to be refused for good", func() bool {
 		id := lab.Serial()
 		p.Send(p.Request("INVITE", "+12025559999", id, ""))
 		code, answer := p.Final(id, 3*time.Second)

@@ -159,7 +159,7 @@ func mediaOf(t testing.TB, l *lab.Lab) (fromCaller, fromCallee stream) {
 // mediaCDRs waits for at least so many CDRs with media.
 func mediaCDRs(t testing.TB, l *lab.Lab, n int) (found []mediaCDR) {
 	t.Helper()
-	lab.Until(t, 10*time.Second, fmt.Sprintf("%d CDRs with media", n), func() bool {
+	lab.Until(t, patience, fmt.Sprintf("%d CDRs with media", n), func() bool {
 		found = nil
 		_ = filepath.WalkDir(filepath.Join(l.Dir, "edge.data"), func(path string, d os.DirEntry, err error) error {
 			if err != nil || d.IsDir() {
@@ -397,9 +397,7 @@ func TestSippTalksThroughTheRelay(t *testing.T) {
 			t.Errorf("from %s: %+v", name, s)
 		}
 	}
-	if n := edge.Metric("sipedge_media_calls"); n != 0 {
-		t.Errorf("%v calls are anchored still", n)
-	}
+	edge.UntilMetrics("\nsipedge_media_calls 0\n")
 }
 
 // SIPp plays captures that Debian's package brings: a digit, and a voice. Every packet

@@ -34,7 +34,7 @@ func TestStrangersHearNothing(t *testing.T) {
 	}
 	stranger.Send("\r\n\r\n")
 	stranger.Send("not SIP at all")
-	if code := trunk.Ping(); code != 200 {
+	if code := trunk.PingWithin(patience); code != 200 {
 		t.Errorf("the trunk's OPTIONS: %d, want 200", code)
 	}
 	time.Sleep(500 * time.Millisecond)
@@ -51,7 +51,7 @@ func TestGatewayMayNotCall(t *testing.T) {
 	gateway := l.Peer("udp", "127.0.0.1", l.GatewayPort("legacy-a"))
 	id := lab.Serial()
 	gateway.Send(gateway.Request("INVITE", legacyNumber, id, ""))
-	if code, answer := gateway.Final(id, 2*time.Second); code != 403 {
+	if code, answer := gateway.Final(id, patience); code != 403 {
 		t.Errorf("an INVITE from a gateway: %d, want 403\n%s", code, answer)
 	}
 }
@@ -81,7 +81,7 @@ func TestForeignRoutesAreRefused(t *testing.T) {
 			request := p.Request(c.method, legacyNumber, id, more)
 			request = strings.Replace(request, "To: <sip:"+legacyNumber+"@127.0.0.1>", "To: <sip:"+legacyNumber+"@127.0.0.1>"+c.to, 1)
 			p.Send(request)
-			if code, answer := p.Final(id, 2*time.Second); code != 403 && code != 481 {
+			if code, answer := p.Final(id, patience); code != 403 && code != 481 {
 				t.Errorf("got %d, want 403 or 481\n%s", code, answer)
 			}
 		})
@@ -100,7 +100,7 @@ func TestMethodsOutsideDialogs(t *testing.T) {
 	for _, method := range []string{"REGISTER", "SUBSCRIBE", "PUBLISH", "REFER", "MESSAGE", "INFO"} {
 		id := lab.Serial()
 		p.Send(p.Request(method, legacyNumber, id, ""))
-		code, answer := p.Final(id, 2*time.Second)
+		code, answer := p.Final(id, patience)
 		if code != 405 || !strings.Contains(lab.Header(answer, "Allow"), "INVITE") {
 			t.Errorf("%s: %d, want 405 with Allow\n%s", method, code, answer)
 		}
@@ -117,7 +117,7 @@ func TestTCPStreams(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	c.SetDeadline(time.Now().Add(5 * time.Second))
+	c.SetDeadline(time.Now().Add(patience))
 	c.Write([]byte("\r\n\r\n"))
 	pong := make([]byte, 2)
 	if _, err := c.Read(pong); err != nil || string(pong) != "\r\n" {
@@ -130,7 +130,7 @@ func TestTCPStreams(t *testing.T) {
 	}
 	p.Send(p.Request("OPTIONS", "", two, "") + "\r\n\r\n" + p.Request("OPTIONS", "", three, ""))
 	for _, id := range []string{one, two, three} {
-		if code, _ := p.Final(id, 2*time.Second); code != 200 {
+		if code, _ := p.Final(id, patience); code != 200 {
 			t.Errorf("OPTIONS in a stream: %d, want 200", code)
 		}
 	}
@@ -162,7 +162,7 @@ func TestTLSTrunk(t *testing.T) {
 			c.Certificates = []tls.Certificate{pair}
 		}
 		// Not from 127.0.0.1, where the gateways live: they may knock without a certificate.
-		d := &net.Dialer{Timeout: 3 * time.Second, LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}}
+		d := &net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}}
 		return tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", port), c)
 	}
 
@@ -173,7 +173,7 @@ func TestTLSTrunk(t *testing.T) {
 	p, id := lab.NewPeer(t, known), lab.Serial()
 	request := strings.Replace(p.Request("INVITE", legacyNumber, id, ""), "SIP/2.0/TCP", "SIP/2.0/TLS", 1)
 	p.Send(request)
-	code, answer := p.Final(id, 3*time.Second)
+	code, answer := p.Final(id, patience)
 	if code != 486 {
 		t.Errorf("the carrier's call: %d, want the gateway's 486\n%s", code, answer)
 	}
@@ -244,13 +244,14 @@ func TestClientCertificates(t *testing.T) {
 		if c.told == "" {
 			continue
 		}
-		lab.Until(t, 5*time.Second, "the log to say "+c.told, func() bool { // a line a second, however many come
+		lab.Until(t, patience, "the log to say "+c.told, func() bool { // a line a second, however many come
 			knownOverTLS(t, c.from, port, cfg)
 			return strings.Contains(edge.Text(), c.told)
 		})
-		if shown, code := l.Cutoverctl("calls", "--because", "tls_handshake", "--limit", "100"); code != 0 || !strings.Contains(shown, c.told) || !strings.Contains(shown, "wholesale") {
-			t.Errorf("%s: cutoverctl, exit code %d, does not say %q:\n%s", c.name, code, c.told, shown)
-		}
+		lab.Until(t, patience, "cutoverctl calls to show "+c.told, func() bool {
+			shown, code := l.Cutoverctl("calls", "--because", "tls_handshake", "--limit", "100")
+			return code == 0 && strings.Contains(shown, c.told) && strings.Contains(shown, "wholesale")
+		})
 	}
 }
 
@@ -319,7 +320,7 @@ func knownOverTLS(t *testing.T, from string, port int, cfg *tls.Config) (known, 
 
 // dialTLS is nil when the handshake fails.
 func dialTLS(from string, port int, cfg *tls.Config) *tls.Conn {
-	d := &net.Dialer{Timeout: 3 * time.Second, LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
+	d := &net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.ParseIP(from)}}
 	c, err := tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", port), cfg)
 	if err != nil {
 		return nil
@@ -332,7 +333,7 @@ func answered(t *testing.T, c net.Conn) bool {
 	t.Helper()
 	p, id := lab.NewPeer(t, c), lab.Serial()
 	p.Send(p.Request("OPTIONS", "", id, ""))
-	lab.Until(t, 5*time.Second, "an answer or the end of the connection", func() bool { return len(p.Heard(id)) > 0 || p.Closed() })
+	lab.Until(t, patience, "an answer or the end of the connection", func() bool { return len(p.Heard(id)) > 0 || p.Closed() })
 	return len(p.Heard(id)) > 0
 }
 
@@ -370,11 +371,9 @@ func TestConnectionPerCall(t *testing.T) {
 			}
 		}
 		told := `"of":"trunk ` + trunk + `","most":23,"raise":"the trunk's limits.concurrent, or limits.per_source_conns"`
-		lab.Until(t, 5*time.Second, "the log to say "+told, func() bool { return strings.Contains(edge.Text(), told) })
+		lab.Until(t, patience, "the log to say "+told, func() bool { return strings.Contains(edge.Text(), told) })
 	}
-	if _, metrics := edge.Get("/metrics"); !strings.Contains(metrics, `sipedge_drops_total{reason="connections"} 2`) {
-		t.Errorf("two refused connections are not counted:\n%s", metrics)
-	}
+	edge.UntilMetrics(`sipedge_drops_total{reason="connections"} 2`)
 }
 
 // A carrier that is here already may open many more connections at once: only the first

@@ -69,7 +69,7 @@ func alertsFire(t *testing.T, l *lab.Lab, edge *lab.Edge, prometheus ask) {
 	t.Helper()
 	fires := func(alert string, words ...string) {
 		t.Helper()
-		lab.Until(t, 20*time.Second, alert+" to fire", func() bool {
+		lab.Until(t, patience, alert+" to fire", func() bool {
 			for one := range strings.SplitSeq(prometheus("alerts", nil), `{"labels":`) {
 				ok := strings.Contains(one, `"alertname":"`+alert+`"`) && strings.Contains(one, `"state":"firing"`)
 				for _, w := range words {
@@ -89,8 +89,8 @@ func alertsFire(t *testing.T, l *lab.Lab, edge *lab.Edge, prometheus ask) {
 	for n := 1; n <= 2; n++ { // no gateway is there any more
 		id := lab.Serial()
 		failed.Send(failed.Request("INVITE", legacyNumber, id, ""))
-		failed.Final(id, 10*time.Second)
-		lab.Until(t, 20*time.Second, "Prometheus to have seen the failed call", func() bool {
+		failed.Final(id, patience)
+		lab.Until(t, patience, "Prometheus to have seen the failed call", func() bool {
 			answer := prometheus("query", url.Values{"query": {`sum(sipedge_refusals_total{outcome="gateways_failed"})`}})
 			return strings.Contains(answer, fmt.Sprintf(`"%d"]`, n))
 		})

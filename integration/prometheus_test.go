@@ -51,8 +51,11 @@ func TestDashboardAndAlerts(t *testing.T) {
 	refused := l.Peer("udp", "127.0.0.1", 0)
 	id := lab.Serial()
 	refused.Send(refused.Request("INVITE", "+12025559999", id, ""))
-	refused.Final(id, 2*time.Second)
+	refused.Final(id, patience)
 
+	edge.CDRs(20)
+	edge.UntilMetrics(`because="number_unknown"`)
+	edge.UntilMetrics("\nsipedge_refusals_total{")
 	_, shown := edge.Get("/metrics")
 	texts := map[string]string{}
 	for _, name := range []string{"alerts.yaml", "sipedge.json"} {
@@ -69,7 +72,7 @@ func TestDashboardAndAlerts(t *testing.T) {
 	}
 
 	prometheus := startPrometheus(t, l, atOnce(t, dashboards), yesterday(t, l, shown, "dark"))
-	lab.Until(t, 20*time.Second, "Prometheus to have scraped the edge", func() bool {
+	lab.Until(t, patience, "Prometheus to have scraped the edge", func() bool {
 		return strings.Contains(prometheus("query", url.Values{"query": {`sum(sipedge_calls_total{because!="number_unknown"}) == 20`}}), `"20"`)
 	})
 	if rules := prometheus("rules", nil); strings.Contains(rules, `"health":"err"`) || !strings.Contains(rules, "SipedgeMisrouted") {

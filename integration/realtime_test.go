@@ -4,7 +4,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -22,9 +21,7 @@ func TestMediaWithoutPriority(t *testing.T) {
 	edge := l.Start("edge", without...)
 	edge.UntilReady()
 	for _, says := range []string{"media relay is running without real-time priority", "media.realtime", "LimitRTPRIO=1"} {
-		if !strings.Contains(edge.Text(), says) {
-			t.Errorf("the log does not say %q:\n%s", says, edge.Text())
-		}
+		edge.UntilLogged(says)
 	}
 	gateway := l.Gateway("legacy-a", "uas_answered", 1)
 	l.Call("uac_answered", legacyNumber, "legacy-a").Passed()
@@ -34,7 +31,7 @@ func TestMediaWithoutPriority(t *testing.T) {
 
 	l.Edit("media: {", "media: { realtime: true,")
 	edge = l.Start("edge", without...)
-	if code, ended := edge.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(edge.Text(), "or set media.realtime: false") {
+	if code, ended := edge.Wait(patience); !ended || code == 0 || !strings.Contains(edge.Text(), "or set media.realtime: false") {
 		t.Errorf("ended %v, exit code %d\n%s", ended, code, edge.Text())
 	}
 }

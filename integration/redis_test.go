@@ -25,16 +25,14 @@ func TestRedisAwayAtStart(t *testing.T) {
 	l := lab.New(t)
 	l.Redis.Kill()
 	edge := l.Start("edge")
-	lab.Until(t, 10*time.Second, "/healthz", func() bool { code, _ := edge.Get("/healthz"); return code == 200 })
+	lab.Until(t, patience, "/healthz", func() bool { code, _ := edge.Get("/healthz"); return code == 200 })
 	if code, body := edge.Get("/readyz"); code != 503 {
 		t.Errorf("/readyz without Redis: %d %s, want 503", code, body)
 	}
 	ping := l.Peer("udp", "127.0.0.1", 0)
-	lab.Until(t, 5*time.Second, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
+	lab.Until(t, patience, "OPTIONS to be answered 503", func() bool { return ping.Ping() == 503 })
 	l.Call("uac_retry_elsewhere", legacyNumber, "").Passed()
-	if !strings.Contains(edge.Text(), l.Redis.Addr()) {
-		t.Errorf("the log does not name %s", l.Redis.Addr())
-	}
+	edge.UntilLogged(l.Redis.Addr())
 
 	l.Redis.Start(t)
 	l.Import()
@@ -58,7 +56,7 @@ func TestStoreTimeOutlivesARestartWithoutRedis(t *testing.T) {
 			edge.UntilReady()
 			l.Redis.Kill()
 			edge.Signal(syscall.SIGTERM)
-			if code, ended := edge.Wait(20 * time.Second); code != 0 || !ended {
+			if code, ended := edge.Wait(patience); code != 0 || !ended {
 				t.Fatalf("ended %v, exit code %d\n%s", ended, code, edge.Text())
 			}
 			edge = l.Start("edge", before...)
@@ -85,7 +83,7 @@ func TestRedisAwayMidRun(t *testing.T) {
 	l.Redis.Start(t)
 	l.Import()
 	l.ImportFile(numbersFile(t, l, "+12025550199,legacy"))
-	untilFollowed(t, l)
+	untilFollowed(t, l, "+12025550199")
 	l.Call("uac_answered", "+12025550199", "legacy-a").Passed()
 	gateway.Passed()
 	if code, body := edge.Get("/readyz"); code != 200 {
@@ -116,7 +114,7 @@ func TestRedisCluster(t *testing.T) {
 	gateway := l.Gateway("legacy-a", "uas_answered", 2)
 	l.Call("uac_answered", legacyNumber, "legacy-a").Passed()
 	l.ImportFile(numbersFile(t, l, "+12025550199,legacy"))
-	untilFollowed(t, l)
+	untilFollowed(t, l, "+12025550199")
 	l.Call("uac_answered", "+12025550199", "legacy-a").Passed()
 	gateway.Passed()
 	if text := edge.Text(); outOfSync.MatchString(text) || strings.Contains(text, "cannot ") {
@@ -219,7 +217,7 @@ func TestManagedStoreIsNamed(t *testing.T) {
 	l.Edit(atRedis, fmt.Sprintf("  addresses: [ %q ]\n", managed(t, l.Redis.Addr())))
 	edge := l.Start("edge")
 	for _, says := range []string{"not allowed from script", "Redis Cloud and Redis Software do not allow it", "use a self-managed Redis or Valkey server"} {
-		lab.Until(t, 20*time.Second, "the log and /readyz to say: "+says, func() bool {
+		lab.Until(t, patience, "the log and /readyz to say: "+says, func() bool {
 			code, body := edge.Get("/readyz")
 			return code == 503 && strings.Contains(body, says) && strings.Contains(edge.Text(), says)
 		})
@@ -325,7 +323,7 @@ func TestCallsAcrossAnInstant(t *testing.T) {
 		time.Sleep(50 * time.Millisecond)
 	}
 	for _, id := range ids {
-		code, answer := p.Final(id, 3*time.Second)
+		code, answer := p.Final(id, patience)
 		if code != 486 {
 			t.Errorf("call %s: %d, want the gateway's 486", id, code)
 		}
@@ -355,22 +353,13 @@ func busyGateway(t *testing.T, port int) *lab.Peer {
 	})
 }
 
-// untilFollowed waits until the edge knows what was imported before: it imports
-// one more number, which nobody holds, and asks for that one until the refusal
-// gives the new reason instead of number_unknown.
-func untilFollowed(t *testing.T, l *lab.Lab) {
+// untilFollowed waits until the edge routes a number that was just imported for the legacy side.
+func untilFollowed(t *testing.T, l *lab.Lab, number string) {
 	t.Helper()
-	const last = "+12025550198"
-	l.ImportFile(numbersFile(t, l, last+",none"))
-	p := l.Peer("udp", "127.0.0.1", 0)
-	lab.Until(t, 10*time.Second, last+" to be known", func() bool {
-		id := lab.Serial()
-		p.Send(p.Request("INVITE", last, id, ""))
-		_, answer := p.Final(id, time.Second)
-		p.Send(p.Ack(answer))
-		return strings.Contains(answer, "no_authority")
+	lab.Until(t, patience, number+" to be known", func() bool {
+		out, _ := l.Cutoverctl("explain", number)
+		return strings.Contains(out, "route legacy via=")
 	})
-	time.Sleep(300 * time.Millisecond) // numbers of other partitions may be a moment later
 }
 
 // numbersFile writes records of the two mandatory columns.

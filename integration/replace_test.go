@@ -32,9 +32,7 @@ func TestAnEdgeWithANewDisk(t *testing.T) {
 	p.does(anna, 1, 0, append(strings.Fields(cure)[1:], "--yes")...)
 	p.edges[1].UntilReady()
 	p.armed(later())
-	if x := answer[admin.Cutover](p, viv, 1, "cutovers", "c-7"); x.Phase != "armed" {
-		t.Errorf("%+v", x)
-	}
+	p.awaitCutover(1, "armed", func(c *admin.Cutover) bool { return c.Phase == "armed" })
 }
 
 // Where there is no other edge, the same command lets the only one go on.

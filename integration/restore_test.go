@@ -109,15 +109,21 @@ func (p *party) restore(file string, code int) (out string, decided [][]lab.Deci
 	for _, e := range p.edges {
 		e.UntilReady()
 	}
-	time.Sleep(time.Second) // of calls to all of them
+	for i, e := range p.edges {
+		lab.Until(p.t, patience, fmt.Sprintf("edge %d to route every number by the restored schedule", i+1), func() bool {
+			latest := map[string]string{}
+			for _, d := range e.Decisions(1) {
+				if d.Decision == "route" {
+					latest[d.PublicNumber] = d.Authority
+				}
+			}
+			return len(latest) == 3*len(evening) && latest[eveningNumber(0, 0)] == evening[0].holder
+		})
+	}
 	stop()
 	<-stopped
-	for i, e := range p.edges {
-		routed := slices.DeleteFunc(e.Decisions(1), func(d lab.Decision) bool { return d.Decision != "route" })
-		if len(routed) == 0 {
-			p.t.Errorf("edge %d carried no call", i+1)
-		}
-		decided = append(decided, routed)
+	for _, e := range p.edges {
+		decided = append(decided, slices.DeleteFunc(e.Decisions(1), func(d lab.Decision) bool { return d.Decision != "route" }))
 	}
 	return out, decided
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 	"github.com/speakops/sipedge/routing/feed"
@@ -39,7 +38,7 @@ func TestKilledImportGoesOn(t *testing.T) {
 	args := []string{"numbers", "import", file, "--prefix", "lab", "--redis", l.Redis.Addr()}
 
 	killed := l.Begin(args...)
-	lab.Until(t, 20*time.Second, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || killed.Ended() })
+	lab.Until(t, patience, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || killed.Ended() })
 	killed.Kill()
 	if have := rdb.DBSize(ctx).Val() - 4*feed.Partitions; have >= rows || have < 1000 {
 		t.Fatalf("%d of %d rows were written before the kill: nothing was interrupted", have, rows)
@@ -98,9 +97,9 @@ func TestKilledImportGoesOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	stopped := l.Begin(args...)
-	lab.Until(t, 20*time.Second, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || stopped.Ended() })
+	lab.Until(t, patience, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || stopped.Ended() })
 	stopped.Signal(syscall.SIGINT)
-	if code, ended := stopped.Wait(20 * time.Second); !ended || code == 0 || !strings.Contains(stopped.Text(), "run the same command again to resume") {
+	if code, ended := stopped.Wait(patience); !ended || code == 0 || !strings.Contains(stopped.Text(), "run the same command again to resume") {
 		t.Errorf("ended %v, exit code %d\n%s", ended, code, stopped.Text())
 	}
 }

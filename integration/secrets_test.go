@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/icholy/digest"
 
@@ -53,7 +52,7 @@ func TestCertificatesRotate(t *testing.T) {
 	lab.NewGateway(t, l.GatewayPort("legacy-a"), takesCalls)
 	dial := func() *tls.Conn {
 		t.Helper()
-		d := &net.Dialer{Timeout: 3 * time.Second}
+		d := &net.Dialer{Timeout: patience}
 		c, err := tls.DialWithDialer(d, "tcp", fmt.Sprintf("127.0.0.1:%d", port), &tls.Config{RootCAs: ca.pool(), ServerName: "edge.example.com"})
 		if err != nil {
 			t.Fatal(err)
@@ -63,7 +62,7 @@ func TestCertificatesRotate(t *testing.T) {
 	old := dial()
 	p, id := lab.NewPeer(t, old), lab.Serial()
 	p.Send(strings.Replace(p.Request("INVITE", legacyNumber, id, ""), "SIP/2.0/TCP", "SIP/2.0/TLS", 1))
-	code, answer := p.Final(id, 3*time.Second)
+	code, answer := p.Final(id, patience)
 	if code != 200 {
 		t.Fatalf("the call: %d\n%s", code, answer)
 	}
@@ -76,7 +75,7 @@ func TestCertificatesRotate(t *testing.T) {
 		t.Error("the old certificate is still shown")
 	}
 	p.Send(strings.Replace(hangUp(p, answer, id, target), "SIP/2.0/TCP", "SIP/2.0/TLS", 1))
-	lab.Until(t, 3*time.Second, "the BYE of the call to be answered", func() bool {
+	lab.Until(t, patience, "the BYE of the call to be answered", func() bool {
 		return slices.ContainsFunc(p.Heard(id), func(m string) bool { return strings.HasPrefix(m, "SIP/2.0 200") && strings.Contains(m, "BYE") })
 	})
 }
@@ -100,7 +99,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	invite := func(id, more string) string { return p.Request("INVITE", legacyNumber, id, more) }
 	id := lab.Serial()
 	p.Send(invite(id, ""))
-	code, asked := p.Final(id, 3*time.Second)
+	code, asked := p.Final(id, patience)
 	if code != 407 {
 		t.Fatalf("no challenge: %d\n%s", code, asked)
 	}
@@ -116,7 +115,7 @@ func TestSecretsStaySecret(t *testing.T) {
 		}
 		id := lab.Serial()
 		p.Send(invite(id, "Proxy-Authorization: "+cred.String()+"\r\nUser-Agent: a\"b\\c\r\nIdentity: eyJsecret.token.of.the.caller;info=<https://x>\r\n"))
-		return p.Final(id, 3*time.Second)
+		return p.Final(id, patience)
 	}
 	if code, answer := talk("wrong-" + password); code != 407 {
 		t.Errorf("a wrong password: %d\n%s", code, answer)
@@ -127,7 +126,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	p.Send(invite(lab.Serial(), hostile))
 	p.Send("INVITE sip:\x00\x1b@x SIP/2.0\r\n\r\n")
 	edge.Decisions(1)
-	lab.Until(t, 5*time.Second, "the decision in the log", func() bool { return strings.Contains(edge.Text(), `"decision"`) })
+	lab.Until(t, patience, "the decision in the log", func() bool { return strings.Contains(edge.Text(), `"decision"`) })
 
 	_, metrics := edge.Get("/metrics")
 	_, limits := edge.Get("/v1/limits")
@@ -170,7 +169,7 @@ func TestConcurrencySurvivesAKill(t *testing.T) {
 	for range 5 {
 		id := lab.Serial()
 		p.Send(p.Request("INVITE", legacyNumber, id, ""))
-		code, answer := p.Final(id, 3*time.Second)
+		code, answer := p.Final(id, patience)
 		if code != 200 {
 			t.Fatalf("a call within the limit: %d\n%s", code, answer)
 		}
@@ -179,14 +178,17 @@ func TestConcurrencySurvivesAKill(t *testing.T) {
 	full := func() int {
 		id := lab.Serial()
 		p.Send(p.Request("INVITE", legacyNumber, id, ""))
-		code, answer := p.Final(id, 3*time.Second)
+		code, answer := p.Final(id, patience)
 		p.Send(p.Ack(answer))
 		return code
 	}
 	if code := full(); code != 503 {
 		t.Errorf("the sixth call: %d, want 503", code)
 	}
-	time.Sleep(500 * time.Millisecond) // a flush is due every 100 ms
+	lab.Until(t, patience, "every call in the dialog journal", func() bool {
+		journal := string(readFile(t, filepath.Join(l.Dir, "edge.data", "journal", "dialogs.journal")))
+		return !slices.ContainsFunc(ids, func(id string) bool { return !strings.Contains(journal, id) })
+	})
 	edge.Kill()
 	edge = l.Serve("edge")
 	if code := full(); code != 503 {
@@ -196,5 +198,5 @@ func TestConcurrencySurvivesAKill(t *testing.T) {
 		t.Errorf("the limits after a kill: %s", body)
 	}
 	p.Send(hangUp(p, up[0], ids[0], target))
-	lab.Until(t, 5*time.Second, "a place to be free again", func() bool { return full() != 503 })
+	lab.Until(t, patience, "a place to be free again", func() bool { return full() != 503 })
 }

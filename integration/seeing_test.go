@@ -41,6 +41,12 @@ func TestSeeingCalls(t *testing.T) {
 		return out
 	}
 
+	lab.Until(t, patience, "the end of all three calls to be recorded", func() bool {
+		var list struct{ Calls []ladder.Call }
+		must(t, json.Unmarshal([]byte(ask("calls", "--json")), &list))
+		return len(list.Calls) >= 3 && !slices.ContainsFunc(list.Calls, func(c ladder.Call) bool { return c.State == ladder.Open || c.State == ladder.Answered })
+	})
+	edge.UntilLogged(unknown)
 	all, failed := []string{legacyNumber, busy, unknown}, []string{busy, unknown}
 	for _, c := range []struct {
 		args string
@@ -91,7 +97,7 @@ func TestSeeingCalls(t *testing.T) {
 
 	following := l.BeginCutoverctl(token, "calls", "--follow", "--failed")
 	caller := l.Peer("udp", "127.0.0.1", 0)
-	lab.Until(t, 20*time.Second, "a call to be followed", func() bool {
+	lab.Until(t, patience, "a call to be followed", func() bool {
 		id := lab.Serial()
 		caller.Send(caller.Request("INVITE", followed, id, ""))
 		if code, answer := caller.Final(id, 2*time.Second); code == 404 {

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -27,7 +26,7 @@ func (h *outpost) ask() bool {
 	h.t.Helper()
 	id := lab.Serial()
 	h.caller.Send(h.caller.Request("INVITE", legacyNumber, id, ""))
-	switch code, answer := h.caller.Final(id, 20*time.Second); code {
+	switch code, answer := h.caller.Final(id, patience); code {
 	case 200:
 		h.up = append(h.up, accepted{id, answer})
 		return true
@@ -46,7 +45,7 @@ func (h *outpost) end(n int) {
 		h.caller.Send(hangUp(h.caller, c.answer, c.id, h.target))
 	}
 	h.up = slices.Delete(h.up, 0, n)
-	lab.Until(h.t, 20*time.Second, "the places of calls that ended", func() bool {
+	lab.Until(h.t, patience, "the places of calls that ended", func() bool {
 		_, body := h.edge.Get("/v1/limits")
 		return strings.Contains(body, fmt.Sprintf(`"up":%d,`, len(h.up)))
 	})
@@ -82,7 +81,7 @@ func TestThreeEdgesShareALimit(t *testing.T) {
 	}
 	fill := func(h *outpost, n int) {
 		t.Helper()
-		lab.Until(t, 30*time.Second, fmt.Sprintf("%s to have %d calls", h.edge.Name, n), func() bool {
+		lab.Until(t, patience, fmt.Sprintf("%s to have %d calls", h.edge.Name, n), func() bool {
 			h.ask()
 			look()
 			return len(h.up) >= n
@@ -91,7 +90,7 @@ func TestThreeEdgesShareALimit(t *testing.T) {
 	silent := func(yes int) {
 		t.Helper()
 		for _, h := range fleet {
-			lab.Until(t, 30*time.Second, "word about Redis in the log", func() bool {
+			lab.Until(t, patience, "word about Redis in the log", func() bool {
 				return strings.Count(h.edge.Text(), "shared limits: Redis is not responding")-strings.Count(h.edge.Text(), "shared limits: Redis is responding again") == yes
 			})
 		}

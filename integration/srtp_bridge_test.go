@@ -51,7 +51,7 @@ func TestSoftphonesTalkThroughTheSRTPBridge(t *testing.T) {
 			l.CutoverctlAs(token, "ladder", "--number", legacyNumber, "--pcap", capture)
 			pcap, _ := os.ReadFile(capture)
 			ladder, _ := l.CutoverctlAs(token, "ladder", "--number", legacyNumber, "--bodies", "--json")
-			lab.Until(t, 10*time.Second, "the ACKs at Homer", func() bool { return bytes.Count(slices.Concat(homer.packets()...), []byte("ACK sip:")) >= 2 })
+			lab.Until(t, patience, "the ACKs at Homer", func() bool { return bytes.Count(slices.Concat(homer.packets()...), []byte("ACK sip:")) >= 2 })
 			places := map[string][]byte{"capture": pcap, "ladder": []byte(ladder), "Homer": slices.Concat(homer.packets()...)}
 			for place, content := range places {
 				if !bytes.Contains(content, []byte("a=crypto:xxx")) {
@@ -82,7 +82,7 @@ func hearsTone(t *testing.T, p *lab.Softphone, hertz float64) {
 	t.Helper()
 	pcm := p.Heard()
 	want := len(pcm) + sound.Rate
-	lab.Until(t, 20*time.Second, "audio at "+p.Name, func() bool {
+	lab.Until(t, patience, "audio at "+p.Name, func() bool {
 		pcm = p.Heard()
 		return len(pcm) >= want
 	})

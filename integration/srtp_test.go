@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 	"github.com/speakops/sipedge/sipedge/media/sound"
@@ -68,7 +67,7 @@ func TestSoftphonesKeepTheirSecrets(t *testing.T) {
 			}
 		})
 	}
-	lab.Until(t, 10*time.Second, "both calls to let go", func() bool { return edge.Metric("sipedge_media_calls") == 0 })
+	lab.Until(t, patience, "both calls to let go", func() bool { return edge.Metric("sipedge_media_calls") == 0 })
 	for _, one := range mediaCDRs(t, l, 2) { // sealed packets are measured by their headers
 		for _, s := range []stream{one.Media[0].FromCaller, one.Media[0].FromCallee} {
 			if s.Packets < 50 || s.Lost != 0 || s.MOS < 4 || !slices.Equal(s.Types, []int{0}) {

@@ -85,8 +85,9 @@ func TestTestcallTellsWhatWentWrong(t *testing.T) {
 		})
 	}
 	speakops.Passed()
-	if _, body := edge.Get("/metrics"); !strings.Contains(body, `sipedge_media_one_way_total{not_heard="callee",trunk="qa"} 1`) || edge.Metric("sipedge_media_one_way_total") != 1 {
-		t.Errorf("the edge counts one-way audio otherwise:\n%s", body)
+	edge.UntilMetrics(`sipedge_media_one_way_total{not_heard="callee",trunk="qa"} 1`)
+	if n := edge.Metric("sipedge_media_one_way_total"); n != 1 {
+		t.Errorf("%v calls with one-way audio, want 1", n)
 	}
 }
 
@@ -229,7 +230,7 @@ func TestTestcallHearsEveryLine(t *testing.T) {
 			})
 		}
 	})
-	lab.Until(t, 10*time.Second, "the ports' return", func() bool {
+	lab.Until(t, patience, "the ports' return", func() bool {
 		_, body := edge.Get("/metrics")
 		return strings.Contains(body, "sipedge_media_ports{state=\"used\"} 0\n")
 	})

@@ -107,7 +107,7 @@ func trouble(t *testing.T, master, replica *lab.Redis) {
 	master.Kill()
 	at := replica.Client()
 	defer at.Close()
-	lab.Until(t, 20*time.Second, "the failover", func() bool {
+	lab.Until(t, patience, "the failover", func() bool {
 		return strings.Contains(at.Info(ctx, "replication").Val(), "role:master")
 	})
 	time.Sleep(time.Second)

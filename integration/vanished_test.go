@@ -83,13 +83,13 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 	stands := standing{up: calls, dialogs: calls, anchored: calls, ports: 2 * calls}
 	full := func(what string) {
 		t.Helper()
-		lab.Until(t, 10*time.Second, what, func() bool { return standingOf(t, edge) == stands })
+		lab.Until(t, patience, what, func() bool { return standingOf(t, edge) == stands })
 		l.Call("uac_retry_elsewhere", legacyNumber, "").Passed() // 503: no place is left
 	}
 
 	gateway := l.Gateway("legacy-a", "uas_answered", calls)
 	killed := l.CallAt("127.0.0.1", "uac_answered", append(fast, "-key", "gateway", "legacy-a")...)
-	lab.Until(t, 10*time.Second, "every call to be up", func() bool { return strings.Count(gateway.Messages(), "\nACK sip:") >= calls })
+	lab.Until(t, patience, "every call to be up", func() bool { return strings.Count(gateway.Messages(), "\nACK sip:") >= calls })
 	full("the calls to hold their places")
 	killed.Kill()
 	untilNothingStands(t, edge, 20*time.Second)
@@ -98,7 +98,7 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 	// To this one an answer is a reason to give up.
 	gateway = l.Gateway("legacy-a", "uas_answered", 0)
 	gaveUp := l.CallAt("127.0.0.1", "uac_no_answer", fast...)
-	lab.Until(t, 10*time.Second, "SIPp to give every call up", func() bool { return strings.Count(gaveUp.Messages(), "\nCANCEL sip:") >= calls })
+	lab.Until(t, patience, "SIPp to give every call up", func() bool { return strings.Count(gaveUp.Messages(), "\nCANCEL sip:") >= calls })
 	full("calls that SIPp gave up to hold their places")
 	untilNothingStands(t, edge, 20*time.Second)
 	gaveUp.Kill()

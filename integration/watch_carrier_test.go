@@ -180,9 +180,8 @@ func TestTheWatchCallsByACarrier(t *testing.T) {
 	if c.Watch.After != (admin.WatchedCalls{}) {
 		t.Errorf("a test call counts for customers: %+v", c.Watch.After)
 	}
-	if text := p.get(1, "/metrics"); !regexp.MustCompile(`(?m)^sipedge_test_calls_total{result="answered"} [1-9]`).Match(text) {
-		t.Errorf("no test call was counted where it came in:\n%s", text)
-	}
+	counted := regexp.MustCompile(`(?m)^sipedge_test_calls_total{result="answered"} [1-9]`)
+	lab.Until(t, patience, "the test call to be counted where it came in", func() bool { return counted.Match(p.get(1, "/metrics")) })
 	if networks := answer[admin.CutoverNetworks](p, viv, 0, "evidence", "c-7"); len(networks.Networks) > 0 {
 		t.Errorf("a test call is evidence: %+v", networks)
 	}

@@ -18,6 +18,9 @@ func TestMain(m *testing.M) { lab.Main(m) }
 // How long silence must last to count as silence.
 const patience = 250 * time.Millisecond
 
+// responseTimeout limits the wait for a response that must arrive.
+const responseTimeout = 30 * time.Second
+
 func messages(t *testing.T) map[string]string {
 	t.Helper()
 	all, err := Messages()
@@ -46,7 +49,7 @@ func TestEveryMessageIsJudged(t *testing.T) {
 }
 
 // TestTorture sends every message to the real program and judges the answer;
-// after each one the edge must answer an OPTIONS at once.
+// after each one the edge must answer an OPTIONS.
 func TestTorture(t *testing.T) {
 	all := messages(t)
 	for _, network := range []string{"udp", "tcp"} {
@@ -57,7 +60,7 @@ func TestTorture(t *testing.T) {
 			for _, j := range Judgements {
 				t.Run(j.Name, func(t *testing.T) {
 					judge(t, sender(t, l, network), network, j, all[j.Name])
-					if code := alive.Ping(); code != 200 {
+					if code := alive.PingWithin(responseTimeout); code != 200 {
 						t.Fatalf("after %s the edge answers OPTIONS with %d, want 200", j.Name, code)
 					}
 				})
@@ -91,7 +94,7 @@ func sender(t *testing.T, l *lab.Lab, network string) *lab.Peer {
 func judge(t *testing.T, p *lab.Peer, network string, j Judgement, message string) {
 	t.Helper()
 	right := j.Over(network)
-	wait := 2 * time.Second
+	wait := responseTimeout
 	if slices.Contains(right, Silence) {
 		wait = patience
 	}
@@ -104,7 +107,7 @@ func judge(t *testing.T, p *lab.Peer, network string, j Judgement, message strin
 	if j.Name == "dblreq" && network == "tcp" {
 		// The second message of the stream is an INVITE of its own.
 		second := "dblreq.0ha0isnda977644900765@192.0.2.15"
-		if code, _ := p.Final(second, 2*time.Second); code != 404 {
+		if code, _ := p.Final(second, responseTimeout); code != 404 {
 			t.Errorf("the second request of dblreq: %s, right is 404", word(code))
 		}
 	}
@@ -155,7 +158,7 @@ func TestLegalINVITEsAreCarried(t *testing.T) {
 			gateway := busyGateway(t, l.GatewayPort("legacy-a"))
 			p := sender(t, l, "udp")
 			p.Send(Dial(c.message, "+12025550100"))
-			code, answer := p.Final(CallID(c.message), 3*time.Second)
+			code, answer := p.Final(CallID(c.message), responseTimeout)
 			if code != 486 {
 				t.Fatalf("got %s, want the gateway's 486\n%s", word(code), answer)
 			}

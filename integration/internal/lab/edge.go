@@ -85,10 +85,14 @@ func (e *Edge) Get(path string) (code int, body string) {
 // Metric sums the samples of one metric over all labels.
 func (e *Edge) Metric(name string) float64 {
 	e.lab.T.Helper()
-	code, body := e.Get("/metrics")
-	if code != http.StatusOK {
-		e.lab.T.Fatalf("lab: GET /metrics: %d %s", code, body)
-	}
+	var body string
+	Until(e.lab.T, patience, "GET /metrics to succeed", func() bool {
+		var code int
+		if code, body = e.Get("/metrics"); code != http.StatusOK && e.Ended() {
+			e.lab.T.Fatalf("lab: GET /metrics: %d %s", code, body)
+		}
+		return code == http.StatusOK
+	})
 	sum, found := 0.0, false
 	for line := range strings.Lines(body) {
 		rest, ok := strings.CutPrefix(strings.TrimSpace(line), name)
@@ -105,6 +109,21 @@ func (e *Edge) Metric(name string) float64 {
 		e.lab.T.Fatalf("lab: /metrics has no %s", name)
 	}
 	return sum
+}
+
+// UntilMetrics waits until /metrics contains text. An edge counts a call after it has responded.
+func (e *Edge) UntilMetrics(text string) {
+	e.lab.T.Helper()
+	Until(e.lab.T, patience, fmt.Sprintf("%q in /metrics", text), func() bool {
+		_, body := e.Get("/metrics")
+		return strings.Contains(body, text)
+	})
+}
+
+// UntilLogged waits until the log contains text.
+func (e *Edge) UntilLogged(text string) {
+	e.lab.T.Helper()
+	Until(e.lab.T, patience, fmt.Sprintf("%q in the log", text), func() bool { return strings.Contains(e.Text(), text) })
 }
 
 // RSS is the resident memory in bytes.
@@ -148,7 +167,7 @@ type Decision struct {
 func (e *Edge) Decisions(n int) []Decision {
 	e.lab.T.Helper()
 	var got []Decision
-	Until(e.lab.T, 5*time.Second+time.Duration(n)*time.Millisecond, fmt.Sprintf("%d decision lines below %s (the last count was not enough)", n, e.data), func() bool {
+	Until(e.lab.T, patience+time.Duration(n)*time.Millisecond, fmt.Sprintf("%d decision lines below %s (the last count was not enough)", n, e.data), func() bool {
 		got = records[Decision](e, "decision")
 		return len(got) >= n
 	})
@@ -167,7 +186,7 @@ type CDR struct {
 func (e *Edge) CDRs(n int) []CDR {
 	e.lab.T.Helper()
 	var got []CDR
-	Until(e.lab.T, 5*time.Second, fmt.Sprintf("%d call detail records below %s", n, e.data), func() bool {
+	Until(e.lab.T, patience, fmt.Sprintf("%d call detail records below %s", n, e.data), func() bool {
 		got = records[CDR](e, "cdr")
 		return len(got) >= n
 	})

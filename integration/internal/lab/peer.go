@@ -290,9 +290,12 @@ func Header(message, name string) string {
 }
 
 // Ping sends OPTIONS and returns the code of the answer, 0 for silence.
-func (p *Peer) Ping() int {
+func (p *Peer) Ping() int { return p.PingWithin(time.Second) }
+
+// PingWithin is Ping with a timeout of d.
+func (p *Peer) PingWithin(d time.Duration) int {
 	id := Serial()
 	p.Send(p.Request("OPTIONS", "", id, ""))
-	code, _ := p.Final(id, time.Second)
+	code, _ := p.Final(id, d)
 	return code
 }

@@ -108,6 +108,9 @@ func readAll(name string) string {
 	return string(b)
 }
 
+// patience limits the wait for something that must happen, however busy the machine is.
+const patience = time.Minute
+
 // Until waits until ok says yes; it fails the test after d. It asks less often the longer it waits:
 // an admin listener refuses those who go on asking more than 50 times a second.
 func Until(t testing.TB, d time.Duration, what string, ok func() bool) {

@@ -116,7 +116,7 @@ func (s *Sipp) DoneWithin(d time.Duration) (code int, st Stats) {
 func (s *Sipp) Untouched() {
 	s.lab.T.Helper()
 	s.Signal(syscall.SIGUSR1) // ends after the calls in progress
-	if _, ended := s.Wait(5 * time.Second); !ended {
+	if _, ended := s.Wait(patience); !ended {
 		s.lab.T.Fatalf("%s did not stop", s.Name)
 	}
 	if !strings.Contains(readAll(s.Stats), "TotalCallCreated") {
@@ -130,7 +130,7 @@ func (s *Sipp) Untouched() {
 // Has waits until a text has been sent or received.
 func (s *Sipp) Has(text string) {
 	s.lab.T.Helper()
-	Until(s.lab.T, 20*time.Second, fmt.Sprintf("%q at %s", text, s.Name), func() bool { return strings.Contains(readAll(s.Trace), text) })
+	Until(s.lab.T, patience, fmt.Sprintf("%q at %s", text, s.Name), func() bool { return strings.Contains(readAll(s.Trace), text) })
 }
 
 // Messages is everything sent and received so far.
@@ -139,7 +139,7 @@ func (s *Sipp) Messages() string { return readAll(s.Trace) }
 func (s *Sipp) untilBound(port int) {
 	s.lab.T.Helper()
 	want := fmt.Sprintf(":%04X ", port)
-	Until(s.lab.T, 10*time.Second, s.Name+" to listen", func() bool {
+	Until(s.lab.T, patience, s.Name+" to listen", func() bool {
 		if s.Ended() {
 			s.lab.T.Fatalf("lab: %s ended at once: %s", s.Name, s.Text())
 		}

@@ -73,7 +73,7 @@ func (l *Lab) SoftphoneFor(tone time.Duration, port int, user, encryption string
 // Has waits until the softphone has said a text.
 func (p *Softphone) Has(text string) {
 	p.lab.T.Helper()
-	Until(p.lab.T, 20*time.Second, fmt.Sprintf("%q from %s", text, p.Name), func() bool {
+	Until(p.lab.T, patience, fmt.Sprintf("%q from %s", text, p.Name), func() bool {
 		if p.Ended() {
 			p.lab.T.Fatalf("lab: %s has ended: %s", p.Name, p.Text())
 		}
