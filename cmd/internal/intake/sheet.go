@@ -29,13 +29,13 @@ func ReadSheet(reader feed.RowReader, in io.Reader, name string, base *Flags) (s
 	}
 	rows, notes, err := reader.List(in, name, func(heading string) string { return cmp.Or(mapped[heading], fieldOf(heading)) })
 	if option, ok := errors.AsType[*feed.OptionError](err); ok && strings.HasPrefix(option.Option, "map") {
-		err = fmt.Errorf("--map: the columns of orders are public_number, %s", strings.Join(slices.Compact(slices.Sorted(maps.Values(fields))), ", "))
+		err = fmt.Errorf("--map: unknown column; order columns are public_number, %s", strings.Join(slices.Compact(slices.Sorted(maps.Values(fields))), ", "))
 	}
 	if err != nil {
 		return nil, notes, err
 	}
 	if len(rows) == 0 {
-		return nil, notes, fmt.Errorf("%s: holds no numbers", name)
+		return nil, notes, fmt.Errorf("%s: contains no phone numbers", name)
 	}
 	s := sheet{name: name}
 	s.plan, _ = e164.PlanFor(reader.Country)
@@ -73,7 +73,7 @@ func (s *sheet) normalize(row *feed.ListRow) {
 		value, err := c.parse(cell, s.plan)
 		if err != nil {
 			value = ""
-			s.fail(row.Line, c.field, fmt.Sprintf("%.40q (%v)", cell, err), `a valid value; to ignore the column, add --map "HEADING="`)
+			s.fail(row.Line, c.field, fmt.Sprintf("%.40q (%v)", cell, err), `a valid value; fix the cell, or ignore the column with --map "HEADING="`)
 		}
 		row.Cells[c.field] = value
 	}

@@ -17,27 +17,27 @@ import (
 
 // Flags describe an order and its cutover. All are optional.
 type Flags struct {
-	Order     string `group:"Order" placeholder:"ID" help:"Order ID (port- and its lowest number). Without numbers, plan a cutover for this stored order."`
-	Type      string `group:"Order" enum:"local,mobile,toll_free," default:"" placeholder:"TYPE" help:"local, mobile or toll_free (from the number or its record)."`
-	Partial   bool   `group:"Order" help:"Part of the account stays with the losing provider."`
+	Order     string `group:"Order" placeholder:"ID" help:"Order ID (default: port- plus its lowest number). Without numbers, plan a cutover for this existing order."`
+	Type      string `group:"Order" enum:"local,mobile,toll_free," default:"" placeholder:"TYPE" help:"Number type: local, mobile or toll_free (default: from the number or its record)."`
+	Partial   bool   `group:"Order" help:"Make this a partial port: some numbers stay with the losing provider."`
 	BTN       string `group:"Order" name:"btn" placeholder:"NUMBER" help:"Billing telephone number of the losing account."`
 	NewBTN    string `group:"Order" name:"new-btn" placeholder:"NUMBER" help:"New BTN of the remaining account, if a partial port takes the old one."`
-	Losing    string `group:"Order" placeholder:"PROVIDER" help:"Losing provider (from the number records)."`
-	Gaining   string `group:"Order" placeholder:"PROVIDER" help:"Gaining provider (speakops)."`
-	Customer  string `group:"Order" placeholder:"CUSTOMER" help:"Customer (from the number records)."`
+	Losing    string `group:"Order" placeholder:"PROVIDER" help:"Losing provider (default: from the number records)."`
+	Gaining   string `group:"Order" placeholder:"PROVIDER" help:"Gaining provider (default: speakops)."`
+	Customer  string `group:"Order" placeholder:"CUSTOMER" help:"Customer (default: from the number records)."`
 	Note      string `group:"Order" placeholder:"TEXT" help:"Note to store in the order."`
 	LOASigned string `group:"Order" name:"loa-signed" placeholder:"DATE" help:"Date on which the customer signed the LOA."`
 	LOASigner string `group:"Order" name:"loa-signer" placeholder:"NAME" help:"Name of the LOA's signer."`
-	Account   string `group:"Order" enum:"pending,validated,failed,not_started," default:"" placeholder:"STATE" help:"Account validation: pending, validated, failed or not_started (validated if there is an FOC date)."`
+	Account   string `group:"Order" enum:"pending,validated,failed,not_started," default:"" placeholder:"STATE" help:"Account validation: pending, validated, failed or not_started (default: validated if there is an FOC date)."`
 	FOCDate   string `group:"Order" name:"foc-date" placeholder:"TIME" help:"FOC date and time: \"2026-03-03 10:00 America/Chicago\"."`
 	FOCTime   string `group:"Order" name:"foc-time" placeholder:"HH:MM" help:"Time of day for FOC dates that have none."`
 	FOCUntil  string `group:"Order" name:"foc-until" placeholder:"TIME" help:"End of the FOC window."`
-	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"Version of the FOC (its time)."`
-	Zone      string `group:"Order" placeholder:"ZONE" help:"Time zone of times that name none: America/Chicago."`
-	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Read 3/4/2026 as mdy or dmy (mdy if the country is US)."`
+	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"FOC version (default: its time)."`
+	Zone      string `group:"Order" placeholder:"ZONE" help:"Time zone for times without one, such as America/Chicago."`
+	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Read 3/4/2026 as mdy or dmy (default: mdy if the country is US)."`
 
 	E911       string `group:"Checklist (open, done or not_needed)" name:"e911" placeholder:"STATE" help:"E911 address."`
-	CNAM       string `group:"Checklist (open, done or not_needed)" name:"cnam" placeholder:"STATE" help:"Caller name."`
+	CNAM       string `group:"Checklist (open, done or not_needed)" name:"cnam" placeholder:"STATE" help:"CNAM (caller name)."`
 	Messaging  string `group:"Checklist (open, done or not_needed)" placeholder:"STATE" help:"SMS and MMS."`
 	Directory  string `group:"Checklist (open, done or not_needed)" placeholder:"STATE" help:"Directory listings."`
 	Forwarding string `group:"Checklist (open, done or not_needed)" placeholder:"STATE" help:"Call forwarding at the losing provider."`
@@ -47,13 +47,13 @@ type Flags struct {
 
 // CutoverFlags describe a cutover.
 type CutoverFlags struct {
-	Cutover        string `group:"Cutover" placeholder:"ID" help:"Cutover ID (that of the order)."`
-	Mode           string `group:"Cutover" enum:"scheduled,manual,on_evidence," default:"" placeholder:"MODE" help:"scheduled, manual or on_evidence (scheduled)."`
-	At             string `group:"Cutover" placeholder:"TIME" help:"Time of the flip (the FOC time). \"22:00 America/Chicago\" means that time on the FOC date, or its next occurrence."`
-	Window         string `group:"Cutover" placeholder:"OPEN/CLOSE" help:"2026-03-03T09:00/2026-03-03T11:00 (1h before the flip to 4h after it)."`
+	Cutover        string `group:"Cutover" placeholder:"ID" help:"Cutover ID (default: the order ID)."`
+	Mode           string `group:"Cutover" enum:"scheduled,manual,on_evidence," default:"" placeholder:"MODE" help:"What triggers the flip: scheduled, manual or on_evidence (default: scheduled)."`
+	At             string `group:"Cutover" placeholder:"TIME" help:"Time of the flip (default: the FOC time). \"22:00 America/Chicago\" means that time on the FOC date, or its next occurrence."`
+	Window         string `group:"Cutover" placeholder:"OPEN/CLOSE" help:"Cutover window, such as 2026-03-03T09:00/2026-03-03T11:00 (default: 1h before the flip to 4h after it)."`
 	RollbackWhen   string `group:"Cutover" placeholder:"TEXT" help:"Condition for a rollback."`
 	RollbackBy     string `group:"Cutover" placeholder:"NAME" help:"Operator who decides on a rollback."`
-	RollbackWithin string `group:"Cutover" placeholder:"DURATION" help:"How long the old side stays ready, such as 4h."`
+	RollbackWithin string `group:"Cutover" placeholder:"DURATION" help:"How long the old side stays ready for a rollback, such as 4h."`
 }
 
 // Spec is the input for one order.
