@@ -17,8 +17,18 @@ type ConsoleOptions struct {
 	Links admin.LinkKeeper
 	// OIDC is by which OpenID provider people log in; nil for tokens alone.
 	OIDC *ConsoleOIDC
-	Log  *slog.Logger
+	// ReadPorts reads the numbers and spreadsheets of the new-port form. If it is nil, the console
+	// does not offer that form.
+	ReadPorts func(ConsolePortInput) (drafts []ConsolePortDraft, notes []string, err error)
+	Log       *slog.Logger
 }
+
+type (
+	// ConsolePortInput is the input of the console's new-port form.
+	ConsolePortInput = console.PortInput
+	// ConsolePortDraft is one order of a ConsolePortInput.
+	ConsolePortDraft = console.PortDraft
+)
 
 // ConsoleOIDC is an OpenID provider, and the console as it knows it.
 type ConsoleOIDC struct{ Issuer, ClientID, ClientSecret string }
@@ -27,7 +37,7 @@ type ConsoleOIDC struct{ Issuer, ClientID, ClientSecret string }
 // makes the path of a page that logs one browser in as the owner of a token, once and
 // within an hour.
 func MountConsole(s *admin.Server, o ConsoleOptions) (invite func(token string) (path string), err error) {
-	c, err := console.New(console.Options{API: s.Inside(), Edge: o.Edge, At: o.At, Links: o.Links, OIDC: (*console.OIDC)(o.OIDC), Log: o.Log})
+	c, err := console.New(console.Options{API: s.Inside(), Edge: o.Edge, At: o.At, Links: o.Links, OIDC: (*console.OIDC)(o.OIDC), ReadPorts: o.ReadPorts, Log: o.Log})
 	if err != nil {
 		return nil, err
 	}

@@ -13,51 +13,33 @@ import (
 // act makes a change, as it was read on the page before.
 func (c *Console) act(v *visit) error {
 	id, action := v.r.PathValue("cutover"), v.r.PathValue("action")
-	if v.session == nil {
-		return admin.NewProblem(403, "no_token", "changes need a person: make a token with `sipedge token` and log in with it")
-	}
-	if err := v.r.ParseForm(); err != nil {
-		return admin.NewProblem(400, "bad_request", "the form did not arrive whole; send it again")
-	}
-	form := func(name string) string { return strings.TrimSpace(v.r.PostForm.Get(name)) }
-	ctx := v.ctx()
-	if key := form("key"); key != "" && len(key) <= 64 {
-		ctx = client.WithKey(ctx, key) // pressed twice, it is done once
-	}
+	ctx := v.once()
 	c.patient(v)
 	if action == "share" {
 		l, err := v.api.MakeLink(ctx, id, 12)
 		if err != nil {
 			return err
 		}
-		scheme := "http"
-		if v.r.TLS != nil {
-			scheme = "https"
-		}
-		v.session.tell("Send this link, it is shown once: " + scheme + "://" + v.r.Host + Prefix + "look/" + l.Secret)
-		c.redirect(v, cutoverPath(id))
-		return nil
+		return c.done(v, "Copy this link now. It is shown only once: "+schemeOf(v.r)+"://"+v.r.Host+Prefix+"look/"+l.Secret, cutoverPath(id))
 	}
-	told, err := carry(ctx, v.api, id, action, form, v.r.PostForm["warning"])
+	told, err := carry(ctx, v.api, id, action, v.value, v.r.PostForm["warning"])
 	if err != nil {
 		return err
 	}
-	v.session.tell(told)
-	c.redirect(v, cutoverPath(id))
-	return nil
+	return c.done(v, v.clock.sentence(told), cutoverPath(id))
 }
 
 func carry(ctx context.Context, api *client.Client, id, action string, form func(string) string, warnings []string) (told string, err error) {
 	acting := admin.Acting{Digest: form("digest"), Reason: form("reason")}
 	switch action {
 	case "withdraw":
-		return "The link has ended. Pages that are open by it close now.", api.WithdrawLink(ctx, form("link"))
+		return "Link revoked.", api.WithdrawLink(ctx, form("link"))
 	case "acknowledge":
 		_, err := api.Acknowledge(ctx, id, admin.Acknowledgement{Warnings: warnings, Because: acting.Reason})
-		return "The warnings are yours now.", err
+		return "Warnings accepted.", err
 	case "note":
 		_, err := api.Note(ctx, id, form("text"))
-		return "Written into the journal.", err
+		return "Note added.", err
 	case "rehearse":
 		r, err := api.Rehearse(ctx, id)
 		if err != nil {
@@ -73,9 +55,12 @@ func carry(ctx context.Context, api *client.Client, id, action string, form func
 		if r.Untested != "" {
 			return "The rehearsal " + brief.Passed(r.Untested) + ".", nil
 		}
-		return fmt.Sprintf("The rehearsal passed: %s, all as planned.", brief.Counted(right, "answer")), nil
+		return fmt.Sprintf("The rehearsal passed: %s checked.", brief.Counted(right, "routing decision")), nil
 	case "approve":
-		_, err := api.Approve(ctx, id, admin.Approving{Action: form("for"), Digest: acting.Digest})
+		after, err := api.Approve(ctx, id, admin.Approving{Action: form("for"), Digest: acting.Digest})
+		if form("for") == "arm" && after.Phase == "armed" {
+			return "Approved and armed.", err
+		}
 		return "Approved.", err
 	case "arm", "flip", "cancel", "rollback":
 		done, err := api.Act(ctx, id, action, acting)
@@ -84,5 +69,5 @@ func carry(ctx context.Context, api *client.Client, id, action string, form func
 		done, err := api.Move(ctx, id, admin.Moving{Acting: acting, At: form("at")})
 		return done.Says, err
 	}
-	return "", missing("there is no such action")
+	return "", missing("There is no such action.")
 }

@@ -12,8 +12,8 @@ import (
 
 // agreement is what one person has approved.
 type agreement struct {
-	By, What string
-	Since    string // what has become of it
+	By, At, What string
+	Since        string // what has become of it
 }
 
 // used begins the reason of the API for an approval that did what it was for.
@@ -21,33 +21,33 @@ const used = "it was used by "
 
 // agreements are the approvals of a cutover, the latest first. What a void one was for is not
 // repeated where the plan has changed since.
-func agreements(n *night, b *brief.Brief) (all []agreement) {
-	c, now := &n.Cutover, n.now()
+func agreements(n *night, b *brief.Brief, clk clock) (all []agreement) {
+	c := &n.Cutover
 	for i := len(c.Approvals) - 1; i >= 0; i-- {
 		a := &c.Approvals[i]
-		x := agreement{By: a.By, What: "agreed at " + brief.Dayed(a.At.Truncate(time.Second), now, b.Zone) + " to "}
+		x := agreement{By: a.By, At: clk.at(a.At)}
 		numbers, done := brief.Counted(c.Count, "number"), strings.HasPrefix(a.Void, used)
 		switch {
 		case done && a.Action == "arm" && changedAfter(n.Past, a.At):
-			x.What, done = x.What+"the plan as it was then", false
-			x.Since = "Since then somebody has edited it or asked for a new time for the flip. Arming again needs a new approval."
+			x.What, done = "an earlier version of this plan", false
+			x.Since = "The plan or its time has changed since. Arming it again requires a new approval."
 		case a.Void != "" && !done:
-			x.What += map[string]string{"arm": "an earlier version of this plan", "rollback": "a rollback"}[a.Action]
-			x.Since = "It does not count: " + a.Void + "."
+			x.What = map[string]string{"arm": "an earlier version of this plan", "rollback": "a rollback"}[a.Action]
+			x.Since = "No longer valid: " + clk.localize(a.Void) + "."
 		case a.Action == "rollback":
-			x.What += "a rollback: " + numbers + " return to " + b.Sides[0].Name + " when somebody says so"
+			x.What = "a rollback of " + numbers + " to " + b.Sides[0].Name
 		default:
-			x.What += "this: " + numbers + " go from " + b.Sides[0].Name + " to " + b.Sides[1].Name
+			x.What = "moving " + numbers + " from " + b.Sides[0].Name + " to " + b.Sides[1].Name
 			if c.At != nil {
-				x.What += " at " + brief.Dayed(*c.At, now, b.Zone) + " " + brief.PlaceOf(b.Zone)
+				x.What += " at " + clk.at(*c.At)
 			} else {
-				x.What += " between " + brief.Dayed(c.Open, now, b.Zone) + " and " + brief.Dayed(c.Close, now, b.Zone) + " " + brief.PlaceOf(b.Zone)
+				x.What += " between " + clk.at(c.Open) + " and " + clk.at(c.Close)
 			}
 		}
 		if done {
-			x.Since = map[string]string{"arm": "Used to arm it. Arming again needs a new approval.", "rollback": "Used to roll it back. Another rollback needs a new approval."}[a.Action]
+			x.Since = map[string]string{"arm": "Used for arming. Arming again requires a new approval.", "rollback": "Used for the rollback. Another rollback requires a new approval."}[a.Action]
 			if a.Action == "arm" && brief.OnSchedule(c.Phase) {
-				x.Since = "Used to arm this flip; it still holds. Arming again needs a new one."
+				x.Since = "Used to arm this flip."
 			}
 		}
 		all = append(all, x)

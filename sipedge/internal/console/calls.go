@@ -44,7 +44,7 @@ func (c *Console) readCalls(ctx context.Context, query string, _ *callList) *cal
 	edges, err := c.as(watcher, readWithin).Edges(ctx)
 	if err != nil {
 		edges = []admin.FleetEdge{{Edge: c.Edge, Ready: true, Member: true}}
-		l.Silent = append(l.Silent, "Other edges are not known now: "+err.Error())
+		l.Silent = append(l.Silent, "Cannot list the other edges: "+err.Error())
 	}
 	var mu sync.Mutex
 	var all sync.WaitGroup
@@ -52,7 +52,7 @@ func (c *Console) readCalls(ctx context.Context, query string, _ *callList) *cal
 		name := brief.NameOf(e.Edge)
 		if since := away(&e, l.Read); since != "" && name != c.Edge {
 			mu.Lock()
-			l.Silent = append(l.Silent, "Calls of "+name+" are missing here: "+since+".")
+			l.Silent = append(l.Silent, "Calls from "+name+" are not shown: "+since+".")
 			mu.Unlock()
 			continue
 		}
@@ -61,7 +61,7 @@ func (c *Console) readCalls(ctx context.Context, query string, _ *callList) *cal
 			mu.Lock()
 			defer mu.Unlock()
 			if err != nil {
-				l.Silent = append(l.Silent, "Calls of "+name+" are missing here: "+reason(err)+".")
+				l.Silent = append(l.Silent, "Calls from "+name+" are not shown: "+reason(err)+".")
 			}
 			for _, one := range got.Calls {
 				l.Calls = append(l.Calls, edgeCall{name, one})
@@ -93,13 +93,13 @@ type callRow struct {
 	Number                                              string
 }
 
-func tellCalls(l *callList, asked url.Values) *callsPage {
+func tellCalls(l *callList, asked url.Values, zone *time.Location) *callsPage {
 	p := &callsPage{Asked: map[string]string{}, Silent: l.Silent, now: l.Read}
 	for _, name := range filters {
 		p.Asked[name] = asked.Get(name)
 	}
 	for i := range l.Calls {
-		p.Rows = append(p.Rows, callRowOf(&l.Calls[i], l.Read))
+		p.Rows = append(p.Rows, callRowOf(&l.Calls[i], clock{l.Read, zone}))
 	}
 	if len(l.Calls) == maxCalls {
 		older := maps.Clone(asked)
@@ -109,13 +109,13 @@ func tellCalls(l *callList, asked url.Values) *callsPage {
 	return p
 }
 
-func callRowOf(x *edgeCall, now time.Time) callRow {
+func callRowOf(x *edgeCall, clk clock) callRow {
 	r := callRow{
-		At: brief.Dayed(x.Begun.Truncate(time.Second), now, time.UTC), From: brief.Phone(cmp.Or(x.Caller, "anonymous")), To: brief.Phone(cmp.Or(x.PublicNumber, "no number")),
+		At: clk.at(x.Begun), From: brief.Phone(cmp.Or(x.Caller, "Anonymous")), To: brief.Phone(cmp.Or(x.PublicNumber, "an unknown number")),
 		Side: x.RoutingAuthority, Edge: x.Edge, Href: callPath(x.Edge, x.Call.Call),
 	}
 	if x.PublicNumber != "" {
-		r.Number = Prefix + "numbers/" + url.PathEscape(x.PublicNumber)
+		r.Number = numberPath(x.PublicNumber)
 	}
 	if x.DurationMS > 0 {
 		r.Talked = brief.Signed(time.Duration(x.DurationMS) * time.Millisecond)[len("+"):]
@@ -126,12 +126,12 @@ func callRowOf(x *edgeCall, now time.Time) callRow {
 
 // fate is what became of a call, in words.
 func fate(x *ladder.Call) (text, class string) {
-	who := cmp.Or(x.Gateway, "nobody")
+	who := cmp.Or(x.Gateway, "an unknown gateway")
 	switch x.State {
 	case ladder.Open:
 		return "ringing", "soft"
 	case ladder.Answered:
-		return "talking, answered by " + who, "good"
+		return "in progress, answered by " + who, "good"
 	case ladder.Ended:
 		return "answered by " + who, ""
 	}
@@ -169,20 +169,20 @@ var codeForm = regexp.MustCompile(`^([1-6][0-9][0-9]|[1-6]xx|)$`)
 func (c *Console) calls(v *visit) error {
 	query := asked(v.r)
 	if code := query.Get("code"); !codeForm.MatchString(code) {
-		return admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "%q is no response code; write one such as 486, or 5xx for all that begin so", code)
+		return invalid("%q is not a SIP response code. Enter a code such as 486, or a class such as 5xx.", code)
 	}
 	l := c.lists.get(v.ctx(), query.Encode())
 	if l == nil {
 		return v.ctx().Err()
 	}
-	return c.render(v, http.StatusOK, "calls.html", frame{Title: "Calls", Nav: "calls", Live: Prefix + "calls/live?" + query.Encode(), Page: tellCalls(l, query)})
+	return c.render(v, http.StatusOK, "calls.html", frame{Title: "Calls", Nav: "calls", Live: Prefix + "calls/live?" + query.Encode(), Page: tellCalls(l, query, v.clock.zone)})
 }
 
 func (c *Console) callsLive(v *visit) error {
 	query := asked(v.r)
 	l, leave := c.lists.open(query.Encode())
 	defer leave()
-	return c.stream(v, []part{{"calls", "calls-list"}}, follow(l, func(l *callList) stamped { return tellCalls(l, query) }))
+	return c.stream(v, []part{{"calls", "calls-list"}}, follow(l, func(l *callList) stamped { return tellCalls(l, query, v.clock.zone) }))
 }
 
 // callPage is one call with its ladder.
@@ -218,39 +218,39 @@ func (c *Console) call(v *visit) error {
 	if err != nil {
 		return err
 	}
-	p := tellCall(&l, cmp.Or(edge, c.Edge))
+	p := tellCall(&l, cmp.Or(edge, c.Edge), v.clock)
 	if p.Texts = v.may(admin.Operator); p.Texts {
 		p.Pcap = Prefix + "calls/" + url.PathEscape(l.Call.Call) + "/pcap?edge=" + url.QueryEscape(p.Edge)
 	}
 	return c.render(v, http.StatusOK, "call.html", frame{Title: p.Title, Nav: "calls", Page: p})
 }
 
-func tellCall(l *ladder.Ladder, edge string) *callPage {
+func tellCall(l *ladder.Ladder, edge string, clk clock) *callPage {
 	x := &l.Call
-	p := &callPage{Call: x.Call, Edge: edge, Title: brief.Phone(cmp.Or(x.Caller, "Anonymous")) + " called " + brief.Phone(cmp.Or(x.PublicNumber, "no number")), Lost: x.Lost}
+	p := &callPage{Call: x.Call, Edge: edge, Title: brief.Phone(cmp.Or(x.Caller, "Anonymous")) + " called " + brief.Phone(cmp.Or(x.PublicNumber, "an unknown number")), Lost: x.Lost}
 	if x.PublicNumber != "" {
-		p.Number = Prefix + "numbers/" + url.PathEscape(x.PublicNumber)
+		p.Number = numberPath(x.PublicNumber)
 	}
 	text, class := fate(x)
 	if class == "bad" && x.Reason != "" {
-		text = fmt.Sprintf("it failed: %s. The caller was sent %d", x.Reason, x.Code)
+		text = fmt.Sprintf("the call failed: %s. The caller received %d", x.Reason, x.Code)
 	}
 	p.Fate = bit{Text: brief.Upper(text), Class: class}
 	if side := map[string]string{"legacy": "the legacy side", "speakops": "SpeakOps"}[x.RoutingAuthority]; side != "" && slices.Contains(routing.Reasons(), routing.Because(x.Because)) {
-		p.Because = "It was for " + side + ": " + brief.Because(x.Because) + "."
+		p.Because = "Routed to " + side + ": " + brief.Because(x.Because) + "."
 	}
 	add := func(name, text, class string) {
 		if text != "" {
 			p.Facts = append(p.Facts, fact{name, text, class})
 		}
 	}
-	add("Begun", brief.Both(x.Begun, x.Begun, time.UTC), "")
-	add("Came by", x.Trunk, "")
-	add("Went to", strings.TrimSpace(x.RoutingAuthority+" "+x.Gateway), x.RoutingAuthority)
+	add("Started", clk.at(x.Begun), "")
+	add("Trunk", x.Trunk, "")
+	add("Routed to", strings.TrimSpace(x.RoutingAuthority+" "+x.Gateway), x.RoutingAuthority)
 	if x.DurationMS > 0 {
-		add("Talked", brief.SpanText(time.Duration(x.DurationMS)*time.Millisecond), "")
+		add("Duration", brief.SpanText(time.Duration(x.DurationMS)*time.Millisecond), "")
 	}
-	add("Hung up by", x.HungUpBy, "")
+	add("Ended by", x.HungUpBy, "")
 	add("Edge", edge, "")
 
 	names := columnsOf(l)
@@ -269,7 +269,7 @@ func tellCall(l *ladder.Ladder, edge string) *callPage {
 			}
 			r.X1, r.X2, r.Middle, r.Left = fmt.Sprintf("%.2f%%", from), fmt.Sprintf("%.2f%%", to), fmt.Sprintf("%.2f%%", (from+to)/2), to < from
 			if r.Text = s.Line; s.Again {
-				r.Text += " again"
+				r.Text += " (retransmission)"
 			}
 			r.Bad = len(s.Line) > 3 && s.Line[0] >= '4' && s.Line[0] <= '6' && s.Line[3] == ' '
 		}

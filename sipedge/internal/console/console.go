@@ -9,6 +9,7 @@ package console
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"errors"
@@ -38,7 +39,9 @@ type Options struct {
 	At    func(edge string, by admin.Person) http.RoundTripper
 	Links admin.LinkKeeper // by which people look without a token
 	OIDC  *OIDC            // nil: people log in by token alone
-	Log   *slog.Logger
+	// ReadPorts reads the input of the new-port form. If it is nil, the form is not offered.
+	ReadPorts PortReader
+	Log       *slog.Logger
 }
 
 // Console is the pages of one edge. It is safe for use by many goroutines.
@@ -51,6 +54,7 @@ type Console struct {
 	lists    *shared[callList] // by what is asked for
 	links    *shared[linkList] // one
 	past     past
+	archive  archive
 	streams  atomic.Int32
 	pages    *template.Template
 	handler  http.Handler
@@ -75,7 +79,7 @@ func New(o Options) (*Console, error) {
 	mux := http.NewServeMux()
 	mux.Handle("GET /console/static/", http.StripPrefix("/console/static/", cached(http.FileServerFS(static))))
 	mux.HandleFunc("GET /console/login", c.showLogin)
-	mux.HandleFunc("POST /console/login", c.login)
+	mux.Handle("POST /console/login", http.MaxBytesHandler(http.HandlerFunc(c.login), maxLoginForm))
 	mux.HandleFunc("POST /console/logout", c.logout)
 	mux.HandleFunc("GET /console/look/{secret}", c.look)
 	mux.HandleFunc("GET /console/look/{secret}/live", c.lookLive)
@@ -84,8 +88,8 @@ func New(o Options) (*Console, error) {
 		mux.HandleFunc("GET /console/oidc/back", c.fromProvider)
 	}
 	for pattern, page := range map[string]func(*visit) error{
-		"GET /console/{$}":                          c.tonight,
-		"GET /console/live":                         c.tonightLive,
+		"GET /console/{$}":                          c.board,
+		"GET /console/live":                         c.boardLive,
 		"GET /console/cutovers/{cutover}":           c.cutover,
 		"GET /console/cutovers/{cutover}/live":      c.cutoverLive,
 		"GET /console/cutovers/{cutover}/{action}":  c.ask,
@@ -94,6 +98,8 @@ func New(o Options) (*Console, error) {
 		"GET /console/calls/live":                   c.callsLive,
 		"GET /console/calls/{call}":                 c.call,
 		"GET /console/calls/{call}/pcap":            c.pcap,
+		"GET /console/numbers":                      c.numbers,
+		"POST /console/numbers/{number}/switch":     c.switchNumber,
 		"GET /console/numbers/{number}":             c.number,
 		"POST /console/numbers/{number}":            c.override,
 		"POST /console/numbers/{number}/test":       c.testCall,
@@ -101,13 +107,23 @@ func New(o Options) (*Console, error) {
 		"POST /console/lookup":                      c.lookUp,
 		"GET /console/orders":                       c.orders,
 		"GET /console/orders/{order}":               c.order,
-		"POST /console/orders/{order}/{answer}":     c.answerPortOut,
+		"GET /console/orders/{order}/{form}":        c.orderForm,
+		"POST /console/orders/{order}/{form}":       c.orderForm,
+		"GET /console/orders/{order}/messages":      c.messages,
+		"POST /console/orders/{order}/messages":     c.resendMessage,
+		"POST /console/orders/{order}/status-link":  c.changeStatusLink,
+		"GET /console/new-port":                     c.newPort,
+		"POST /console/new-port":                    c.newPort,
+		"GET /console/batch/{action}":               c.previewBatch,
+		"POST /console/batch/{action}":              c.previewBatch,
+		"POST /console/batch/{action}/run":          c.runBatch,
+		"POST /console/zone":                        c.setZone,
 		"POST /console/import":                      c.imported,
-		"GET /console/import":                       func(v *visit) error { c.redirect(v, Prefix+"orders"); return nil },
+		"GET /console/import":                       c.importForm,
 		"GET /console/edges":                        c.edges,
 		"GET /console/journal":                      c.journal,
 		"GET /console/find":                         c.find,
-		"GET /console/":                             func(*visit) error { return missing("there is no such page") },
+		"GET /console/":                             func(*visit) error { return missing("There is no such page.") },
 	} {
 		mux.Handle(pattern, c.known(page))
 	}
@@ -115,6 +131,9 @@ func New(o Options) (*Console, error) {
 	c.handler = http.NewCrossOriginProtection().Handler(mux)
 	return c, nil
 }
+
+// maxLoginForm limits the only request body that is read without a session.
+const maxLoginForm = 64 << 10
 
 // policy lets a page load what comes from this edge, and nothing written into it.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
@@ -143,6 +162,11 @@ type visit struct {
 	by      admin.Person
 	session *session // nil where nobody needs a token
 	api     *client.Client
+	clock   clock
+}
+
+func newVisit(w http.ResponseWriter, r *http.Request) *visit {
+	return &visit{w: w, r: r, clock: clock{time.Now(), zoneOf(r)}}
 }
 
 func (v *visit) ctx() context.Context { return v.r.Context() }
@@ -177,7 +201,7 @@ const actWithin = 3 * time.Minute
 // known shows a page to whoever is logged in, and the log-in to everybody else.
 func (c *Console) known(page func(*visit) error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		v := &visit{w: w, r: r}
+		v := newVisit(w, r)
 		v.session, v.by = c.sessionOf(r)
 		switch {
 		case v.session != nil:
@@ -188,7 +212,11 @@ func (c *Console) known(page func(*visit) error) http.Handler {
 			return
 		}
 		v.api = c.as(v.by, actWithin)
-		if err := page(v); err != nil {
+		err := parseForm(r)
+		if err == nil {
+			err = page(v)
+		}
+		if err != nil {
 			c.showProblem(v, err)
 		}
 	})
@@ -206,13 +234,21 @@ type frame struct {
 	Live  string // where the events of this page come from
 	Again bool   // what is wrong may pass by itself
 	Page  any
+
+	Zone      field // selects the viewer's time zone
+	ZoneLabel string
+	Here      string // the URL to return to after that
 }
 
 // render writes a whole page. It is made in memory first: an error leaves no half page.
 func (c *Console) render(v *visit, code int, name string, f frame) error {
-	f.By, f.Edge = v.by, c.Edge
+	f.By, f.Edge, f.ZoneLabel = v.by, c.Edge, v.clock.label(v.clock.now)
+	f.Zone = choice("zone", "Time zone", v.clock.zone.String(), zoneOptions(v.clock.zone.String())...)
+	if v.r.Method == http.MethodGet {
+		f.Here = v.r.URL.RequestURI()
+	}
 	if v.session != nil {
-		f.Told = v.session.told()
+		f.Told = v.clock.localize(v.session.told())
 	}
 	f.Dark = c.outage(v, f.Page)
 	return c.write(v.w, code, name, f)
@@ -242,6 +278,10 @@ func missing(text string) error {
 	return admin.NewProblem(http.StatusNotFound, "no_such_page", "%s", text)
 }
 
+var problemTitles = map[int]string{
+	http.StatusForbidden: "Not allowed", http.StatusNotFound: "Not found", http.StatusUnprocessableEntity: "Invalid input", http.StatusServiceUnavailable: "Temporarily unavailable",
+}
+
 // showProblem says what went wrong, and what to do.
 func (c *Console) showProblem(v *visit, err error) {
 	var p *admin.Problem
@@ -250,13 +290,16 @@ func (c *Console) showProblem(v *visit, err error) {
 		p = admin.NewProblem(http.StatusGatewayTimeout, "edge_away", "%s", reason(err))
 	}
 	if p == nil && !errors.As(err, &p) {
-		c.Log.Error("a page of the console failed", "path", v.r.URL.Path, "error", err)
+		c.Log.Error("console page failed", "path", v.r.URL.Path, "error", err)
 		p = admin.NewProblem(http.StatusInternalServerError, "internal", "%s", err)
 	}
 	// A store that was slow once must not leave somebody before a dead page.
 	again := v.r.Method == http.MethodGet && (p.Status == http.StatusServiceUnavailable || p.Status == http.StatusGatewayTimeout)
-	if err := c.render(v, p.Status, "problem.html", frame{Title: "That did not work", Again: again, Bare: v.api == nil, Page: p}); err != nil {
-		c.Log.Error("a page of the console failed", "path", v.r.URL.Path, "error", err)
-		http.Error(v.w, "this page failed; the edge's log says why", http.StatusInternalServerError)
+	shown := *p
+	shown.Detail = v.clock.sentence(p.Detail)
+	title := cmp.Or(problemTitles[p.Status], "Request failed")
+	if err := c.render(v, p.Status, "problem.html", frame{Title: title, Again: again, Bare: v.api == nil, Page: &shown}); err != nil {
+		c.Log.Error("console page failed", "path", v.r.URL.Path, "error", err)
+		http.Error(v.w, "This page could not be rendered. See the edge's log for details.", http.StatusInternalServerError)
 	}
 }

@@ -38,6 +38,8 @@ type desk struct {
 	hinders []string // what stands in the way of every proposal
 	carrier admin.CarrierDesk
 	lookups lookups
+	batches admin.BatchDesk
+	journal []admin.JournalEntry
 
 	moreOrders   []admin.Order
 	moreCutovers []admin.Cutover
@@ -72,15 +74,28 @@ func (d *desk) Cutovers(context.Context) ([]admin.Cutover, error) {
 	return append([]admin.Cutover{d.cutover}, d.moreCutovers...), nil
 }
 func (d *desk) Orders(context.Context) ([]admin.Order, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	return append([]admin.Order{d.order}, d.moreOrders...), nil
 }
-func (d *desk) Order(context.Context, string) (admin.Order, error)                 { return d.order, nil }
-func (d *desk) Edges(context.Context) ([]admin.FleetEdge, error)                   { return d.edges, nil }
-func (d *desk) Chain(context.Context) (admin.Chain, error)                         { return admin.Chain{Now: time.Now()}, nil }
-func (d *desk) Lint(context.Context, string) (admin.Lint, error)                   { return admin.Lint{}, nil }
-func (d *desk) ChangedCalls(string, string) admin.CutoverCalls                     { return d.calls }
-func (d *desk) CutoverCalls(string, time.Time) admin.CutoverCalls                  { return d.calls }
-func (d *desk) Entries(context.Context, string, int) ([]admin.JournalEntry, error) { return nil, nil }
+func (d *desk) Order(context.Context, string) (admin.Order, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.order, nil
+}
+
+func (d *desk) Explain(admin.Question) (admin.Explanation, error) { return admin.Explanation{}, nil }
+func (d *desk) Edges(context.Context) ([]admin.FleetEdge, error)  { return d.edges, nil }
+func (d *desk) Chain(context.Context) (admin.Chain, error)        { return admin.Chain{Now: time.Now()}, nil }
+func (d *desk) Lint(context.Context, string) (admin.Lint, error)  { return admin.Lint{}, nil }
+func (d *desk) ChangedCalls(string, string) admin.CutoverCalls    { return d.calls }
+func (d *desk) CutoverCalls(string, time.Time) admin.CutoverCalls { return d.calls }
+
+func (d *desk) Entries(_ context.Context, after string, _ int) ([]admin.JournalEntry, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.journal[slices.IndexFunc(d.journal, func(e admin.JournalEntry) bool { return e.ID == after })+1:], nil
+}
 
 func (d *desk) Cutover(_ context.Context, id string) (admin.Cutover, error) {
 	if id != d.cutover.Cutover {
@@ -110,7 +125,7 @@ func newDesk() *desk {
 	return &desk{
 		cutover: admin.Cutover{Cutover: "c-7", Order: "o-7", Count: 10, Purpose: "port_in", Mode: "scheduled", Phase: "armed", Zone: "America/Chicago", Holder: "legacy", Author: "anna",
 			Steps: []admin.StepOf{{At: flip, Authority: "speakops"}}, Next: []admin.Next{{Command: "cutoverctl flip c-7"}}},
-		order: admin.Order{Order: "o-7", Kind: "port_in", CustomerAssignment: customer, LosingProvider: "north"},
+		order: admin.Order{Order: "o-7", Cutover: "c-7", Kind: "port_in", CustomerAssignment: customer, LosingProvider: "north"},
 		edges: []admin.FleetEdge{{Edge: "edge-1~x", Member: true, Ready: true}},
 	}
 }
@@ -128,7 +143,7 @@ func served(t *testing.T, d *desk, more ...func(*Options)) (open func() *browser
 	tokens = map[string]string{"vic": admin.NewToken(), "anna": admin.NewToken()}
 	people := []admin.Token{{Name: "vic", Role: admin.Viewer, Hash: admin.Hash(tokens["vic"])}, {Name: "anna", Role: admin.Operator, Hash: admin.Hash(tokens["anna"]), Subject: "id1"}}
 	s, err := admin.Open(t.Context(), admin.Options{Address: "127.0.0.1:0", Tokens: people}, admin.Parts{Health: d, Resources: []admin.Resource{
-		admin.CutoversOf(d), admin.CutoversBy(d), admin.OrdersBy(d), admin.FleetOf(d), admin.JournalOf(d), admin.CutoverCallsOf(d), admin.NotesBy(d), admin.LinksBy(d), admin.CarriersBy(d.carrier), admin.LookupsBy(&d.lookups)}})
+		admin.CutoversOf(d), admin.CutoversBy(d), admin.OrdersBy(d), admin.FleetOf(d), admin.JournalOf(d), admin.CutoverCallsOf(d), admin.NotesBy(d), admin.LinksBy(d), admin.CarriersBy(d.carrier), admin.LookupsBy(&d.lookups), admin.BatchesBy(d.batches), admin.ExplainBy(d)}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +215,7 @@ func TestWhoIsNotLoggedInSeesTheLogIn(t *testing.T) {
 			t.Errorf("%s shows a stranger: %.300s", path, body)
 		}
 	}
-	if code, body := b.login("sipedge_" + strings.Repeat("x", 40)); code != http.StatusForbidden || !strings.Contains(body, "not known here") {
+	if code, body := b.login("sipedge_" + strings.Repeat("x", 40)); code != http.StatusForbidden || !strings.Contains(body, "not valid on this edge") {
 		t.Errorf("a wrong token: %d %.300s", code, body)
 	}
 	if code, body := b.login(tokens["vic"]); code != http.StatusOK || !strings.Contains(body, "1 cutover") {
@@ -212,7 +227,7 @@ func TestUsersTextIsText(t *testing.T) {
 	open, tokens, _, _ := served(t, newDesk())
 	b := open()
 	b.login(tokens["anna"])
-	for _, path := range []string{"/console/", "/console/cutovers/c-7", "/console/cutovers/c-7/flip", "/console/orders"} {
+	for _, path := range []string{"/console/", "/console/cutovers/c-7", "/console/cutovers/c-7/flip", "/console/orders?view=all", "/console/orders/o-7", "/console/orders/o-7/contact"} {
 		_, body, header := b.get(path)
 		if strings.Contains(body, "<script>alert") || !strings.Contains(body, "&lt;script&gt;alert") {
 			t.Errorf("%s has the customer's name as markup, or not at all", path)
@@ -234,7 +249,7 @@ func TestAChangeIsMadeInThePersonsName(t *testing.T) {
 
 	vic := open()
 	vic.login(tokens["vic"])
-	if code, body, _ := vic.post(vic.at, "/console/cutovers/c-7/flip", form); code != http.StatusForbidden || !strings.Contains(body, "vic is viewer") {
+	if code, body, _ := vic.post(vic.at, "/console/cutovers/c-7/flip", form); code != http.StatusForbidden || !strings.Contains(body, "wrong_role") {
 		t.Errorf("a viewer flips: %d %.600s", code, body)
 	}
 	anna := open()
@@ -266,10 +281,10 @@ func TestALinkLogsInOnce(t *testing.T) {
 	if _, body, _ := second.get(path); !strings.Contains(body, "once") {
 		t.Errorf("the page of the link: %.400s", body)
 	}
-	if _, body, _ := first.post(first.at, "/console/login", url.Values{"code": {code}}); !strings.Contains(body, "Log anna out") {
+	if _, body, _ := first.post(first.at, "/console/login", url.Values{"code": {code}}); !strings.Contains(body, `<span class="user">anna</span>`) {
 		t.Errorf("the first browser: %.400s", body)
 	}
-	if status, body, _ := second.post(second.at, "/console/login", url.Values{"code": {code}}); status != http.StatusForbidden || !strings.Contains(body, "has been used") {
+	if status, body, _ := second.post(second.at, "/console/login", url.Values{"code": {code}}); status != http.StatusForbidden || !strings.Contains(body, "has already been used") {
 		t.Errorf("the second browser: %d %.400s", status, body)
 	}
 	if c.Invite("sipedge_nobody") != "" {
@@ -350,7 +365,7 @@ func TestALinkShowsOneCutoverUntilItIsWithdrawn(t *testing.T) {
 		t.Fatalf("no link: %.2000s", page)
 	}
 	code, page, _ := guest.get(link)
-	if code != http.StatusOK || !strings.Contains(page, "Safe to go.") {
+	if code != http.StatusOK || !strings.Contains(page, "Ready to flip.") {
 		t.Errorf("a guest sees %d %.600s", code, page)
 	}
 	for _, hidden := range []string{"202 555 0143", "+12025550143", "/console/calls/", "<form", "<nav"} {
@@ -395,10 +410,10 @@ func TestBadInputIsRefusedClearly(t *testing.T) {
 		code int
 		says string
 	}{
-		"/console/cutovers/c-8":             {http.StatusNotFound, "there is no cutover c-8"},
+		"/console/cutovers/c-8":             {http.StatusNotFound, "There is no cutover c-8"},
 		"/console/cutovers/c-7/explode":     {http.StatusNotFound, "no such action"},
-		"/console/calls?code=xyz":           {http.StatusUnprocessableEntity, "is no response code"},
-		"/console/calls/abcdef?edge=edge-9": {http.StatusGatewayTimeout, `<p class="sentence">edge-9 is silent</p>`},
+		"/console/calls?code=xyz":           {http.StatusUnprocessableEntity, "is not a SIP response code"},
+		"/console/calls/abcdef?edge=edge-9": {http.StatusGatewayTimeout, `<p class="sentence">Edge-9 is silent.</p>`},
 	} {
 		if code, body, _ := b.get(path); code != want.code || !strings.Contains(body, want.says) {
 			t.Errorf("%s: %d %.1500s", path, code, body)

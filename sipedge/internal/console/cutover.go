@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,38 +13,38 @@ import (
 
 // cutoverPage is what the page of one cutover shows.
 type cutoverPage struct {
-	ID, Order string
-	OrderPage string
-	Who       string
-	What      string
-	State     bit
-	Clock     *countdown
-	Alarms    [][]bit
-	Sentence  []bit
-	Watched   []bit
-	Accepted  [][]bit
-	Late      string
-	Networks  []lateRow
-	LateMore  int // that are not listed
-	Place     string
-	Stale     string
-	Todo      []brief.Todo
-	Acts      []deed
-	Idle      string // where there is none of those
-	Sides     []brief.SideRow
-	Picture   picture
-	Past      []pastRow
-	Edges     []edgeRow
-	Lag       []bit
-	Agreed    []agreement
-	Numbers   []string // of its order
-	More      int
-	Last      []lastCall
-	Alone     string
-	Writes    bool // notes
-	Links     []admin.ViewLink
-	now       time.Time
-	drawn     *drawn
+	ID, Order  string
+	OrderPage  string
+	Who        string
+	What       string
+	State      bit
+	Clock      *countdown
+	Alarms     [][]bit
+	Sentence   []bit
+	Watched    []bit
+	Accepted   [][]bit
+	Late       string
+	Networks   []lateRow
+	LateMore   int // that are not listed
+	Stale      string
+	Todo       []findingRow
+	Exceptions []string // of its order
+	Acts       []deed
+	Idle       string // where there is none of those
+	Sides      []brief.SideRow
+	Picture    picture
+	Past       []pastRow
+	Edges      []edgeRow
+	Lag        []bit
+	Agreed     []agreement
+	Numbers    []string // of its order
+	More       int
+	Last       []lastCall
+	Alone      string
+	Writes     bool // notes
+	Links      []linkRow
+	now        time.Time
+	drawn      *drawn
 }
 
 func (p *cutoverPage) storeTime() time.Time { return p.now }
@@ -56,11 +57,14 @@ func (p *cutoverPage) common(template string) *drawn {
 	return p.drawn
 }
 
+type linkRow struct{ ID, By, Until string }
+
 // countdown runs in the browser, from what is written here.
 type countdown struct {
-	Flip int64 // Unix milliseconds of store time
-	Text string
-	When string
+	Flip   int64 // Unix milliseconds of store time
+	Text   string
+	When   string
+	Beside string // in the order's zone
 }
 
 // deed is something that can be done now.
@@ -69,11 +73,7 @@ type deed struct {
 	Class           string
 	Says            string
 	Not             string // why this person cannot
-}
-
-type pastRow struct {
-	At, Who, Text string
-	Class, Href   string
+	Post            bool   // the button acts at once, without a confirmation page
 }
 
 type edgeRow struct {
@@ -85,17 +85,12 @@ type edgeRow struct {
 
 // tell makes the page of a cutover for one person. What everybody sees of it is made once:
 // only the buttons are a person's own.
-func tell(n *night, by admin.Person) *cutoverPage {
-	var p cutoverPage
-	if n.page != nil {
-		p = *n.page()
-	} else {
-		p = *tellAll(n)
-	}
+func tell(n *night, by admin.Person, zone *time.Location) *cutoverPage {
+	p := *n.cached(pageKey{zone: zone.String()}, func() *cutoverPage { return tellAll(n, zone) })
 	c := &n.Cutover
 	sides := brief.SidesOf(c, &n.Order)
 	p.Writes = by.Role >= admin.Operator
-	p.Idle, p.Acts = idle(c), deeds(c, sides, by, brief.FlipOf(c), n.now(), brief.ZoneOf(c.Zone))
+	p.Idle, p.Acts = idle(c), deeds(c, sides, by, clock{n.now(), zone})
 	for i := range p.Acts {
 		if p.Acts[i].ID == "rollback" {
 			p.Acts[i].Says += " " + wayBack(n, sides[0])
@@ -105,15 +100,17 @@ func tell(n *night, by admin.Person) *cutoverPage {
 }
 
 // tellAll makes what everybody sees. Nothing that it returns is changed afterwards.
-func tellAll(n *night) *cutoverPage {
+func tellAll(n *night, zone *time.Location) *cutoverPage {
 	c, o, now := &n.Cutover, &n.Order, n.now()
-	b := brief.Of(&n.Known)
-	zone, sides, flip := b.Zone, b.Sides, b.Flip
+	known, clk := n.Known, clock{now, zone}
+	known.Cutover.Zone = zone.String()
+	b := brief.Of(&known)
+	sides, flip := b.Sides, b.Flip
 	p := &cutoverPage{
 		ID: c.Cutover, Order: c.Order, OrderPage: orderPath(c.Order), Who: cmp.Or(o.CustomerAssignment, c.Order),
 		What:  brief.Counted(c.Count, "number") + " from " + sides[0].Name + " to " + sides[1].Name,
 		State: stateOf(c), Alone: n.Calls.Alone, now: now, drawn: &drawn{},
-		Sides: b.Calls, Alarms: b.Alarms, Todo: b.Todo, Sentence: b.Sentence, Watched: b.Watched, Accepted: b.Accepted, Late: b.Late, Place: brief.PlaceOf(zone),
+		Sides: b.Calls, Alarms: b.Alarms, Todo: checklist(n, b.Todo, clk), Exceptions: exceptionTexts(o, clk), Sentence: b.Sentence, Watched: b.Watched, Accepted: b.Accepted, Late: b.Late,
 	}
 	for _, text := range b.Caveats {
 		p.Accepted = append(p.Accepted, []bit{brief.Strong("warn", "%s", text)})
@@ -122,15 +119,15 @@ func tellAll(n *night) *cutoverPage {
 		// A side that answers and does not work is as urgent as a dark one.
 		p.Alarms, p.Watched = append([][]bit{b.Watched}, b.Alarms...), nil
 	}
-	p.Networks, p.LateMore = lateRows(n.Networks, brief.LateFrom(c), now, zone)
+	p.Networks, p.LateMore = lateRows(n.Networks, brief.LateFrom(c), clk)
 	if !flip.IsZero() && c.Phase != "cancelled" {
-		p.Clock = &countdown{Flip: flip.UnixMilli(), Text: brief.Signed(now.Sub(flip)), When: brief.Both(flip, now, zone)}
+		p.Clock = &countdown{Flip: flip.UnixMilli(), Text: brief.Signed(now.Sub(flip)), When: clk.scheduled(flip), Beside: clk.inOrderZone(flip, c.Zone)}
 	}
 	if n.Err != nil {
-		p.Stale = "The store gives no answer, so this is as it was " + brief.SpanText(n.Read.Sub(n.Facts)) + " ago. Calls go on, and what is armed flips."
+		p.Stale = staleText(n.Read.Sub(n.Facts))
 	}
 	p.Edges, p.Lag = edgeRows(n.Edges, c), lagging(n.Edges, c, now)
-	p.Agreed, p.Last = agreements(n, &b), lastCalls(&n.Calls, sides, flip, zone)
+	p.Agreed, p.Last = agreements(n, &b, clk), lastCalls(&n.Calls, sides, flip, clk)
 	p.Numbers, p.More = numbersOf(o)
 	if p.Late == "" && !brief.LateFrom(c).IsZero() {
 		p.Late = nobodyLate(n.Networks, sides[0])
@@ -139,9 +136,34 @@ func tellAll(n *night) *cutoverPage {
 	for _, e := range p.Edges {
 		names = append(names, e.Name)
 	}
-	p.Picture = draw(&n.Calls, names, sides, flip, now, zone)
-	p.Past = pastRows(n, zone)
+	p.Picture = draw(&n.Calls, names, sides, flip, clk)
+	p.Past = timeline(n.Past, clk)
+	p.Past = p.Past[:min(len(p.Past), maxRows)]
+	if brief.IsSwitch(c) {
+		p.OrderPage = ""
+	}
 	return p
+}
+
+// checklist returns what a cutover needs before it is armed: its open findings, then the steps.
+func checklist(n *night, todo []brief.Todo, clk clock) []findingRow {
+	if len(todo) == 0 {
+		return nil
+	}
+	rows := openFindings(&n.Lint, n.Cutover.Order, clk)
+	for _, t := range todo[min(len(rows), len(todo)):] { // it starts with the same findings
+		r := findingRow{Text: t.Text, Do: t.Do}
+		if t.Done {
+			r.Class = "good"
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// HasWarnings reports whether the cutover has warnings that can be accepted.
+func (p *cutoverPage) HasWarnings() bool {
+	return slices.ContainsFunc(p.Todo, func(r findingRow) bool { return r.Class == "warn" })
 }
 
 // lastCall is the last one that a side got.
@@ -151,13 +173,13 @@ type lastCall struct {
 	Who        string
 }
 
-func lastCalls(calls *admin.CutoverCalls, sides [2]side, flip time.Time, zone *time.Location) (all []lastCall) {
+func lastCalls(calls *admin.CutoverCalls, sides [2]side, flip time.Time, clk clock) (all []lastCall) {
 	for _, s := range sides {
 		for _, x := range calls.Last {
 			if x.Side != s.Word {
 				continue
 			}
-			l := lastCall{Side: s, When: brief.ClockText(x.At, zone), Href: callPath(x.Edge, x.Call), Who: brief.Phone(cmp.Or(x.Caller, "an unknown caller")) + " called " + brief.Phone(x.PublicNumber) + " at " + x.Edge}
+			l := lastCall{Side: s, When: clk.at(x.At), Href: callPath(x.Edge, x.Call), Who: brief.Phone(cmp.Or(x.Caller, "an unknown caller")) + " called " + brief.Phone(x.PublicNumber) + " on " + x.Edge}
 			if away := x.At.Sub(flip); !flip.IsZero() && away < 0 && -away < time.Minute {
 				l.Who += fmt.Sprintf(", %.1f s before the flip", -away.Seconds())
 			}
@@ -177,8 +199,7 @@ type lateRow struct {
 // maxLateRows is how many networks a page lists.
 const maxLateRows = 12
 
-func lateRows(networks []admin.Network, from, now time.Time, zone *time.Location) (rows []lateRow, more int) {
-	clock := func(t time.Time) string { return brief.Dayed(t.Truncate(time.Second), now, zone) }
+func lateRows(networks []admin.Network, from time.Time, clk clock) (rows []lateRow, more int) {
 	for i := range networks {
 		n := &networks[i]
 		switch {
@@ -186,7 +207,7 @@ func lateRows(networks []admin.Network, from, now time.Time, zone *time.Location
 		case len(rows) == maxLateRows:
 			more++
 		default:
-			rows = append(rows, lateRow{cmp.Or(n.Network, "not said"), brief.Plain(n.Way), n.Trunk, clock(n.First), clock(n.Last), n.Calls})
+			rows = append(rows, lateRow{cmp.Or(n.Network, "Unknown"), brief.Plain(n.Way), n.Trunk, clk.at(n.First), clk.at(n.Last), n.Calls})
 		}
 	}
 	return rows, more
@@ -195,9 +216,9 @@ func lateRows(networks []admin.Network, from, now time.Time, zone *time.Location
 // nobodyLate says what it rests on that no network is named that calls the old way.
 func nobodyLate(networks []admin.Network, old side) string {
 	if len(networks) == 0 {
-		return "Who still calls by way of " + old.Name + " is not known: no call that tells has come since it was armed. Calls on trunks with trust.test_override are left out."
+		return "It is not yet known whether any network still routes calls through " + old.Name + ". Calls on trunks with trust.test_override are not counted."
 	}
-	return "No network is seen to call by way of " + old.Name + " any more."
+	return "No network routes calls through " + old.Name + " anymore."
 }
 
 func stateOf(c *admin.Cutover) bit {
@@ -207,104 +228,106 @@ func stateOf(c *admin.Cutover) bit {
 	case c.Held != nil:
 		return bit{Text: "Held", Class: "warn"}
 	case brief.AwaitsApproval(c):
-		return bit{Text: "Needs approval", Class: "warn"}
+		return bit{Text: "Awaiting approval", Class: "warn"}
 	}
 	return map[string]bit{
-		"planned": {Text: "Not armed", Class: "warn"}, "arming": {Text: "Being armed", Class: "warn"}, "armed": {Text: "Armed", Class: "good"},
-		"cancelling": {Text: "Being cancelled", Class: "warn"}, "cancelled": {Text: "Cancelled", Class: "soft"}, "flipped": {Text: "Flipped", Class: "good"},
-		"rolled_back": {Text: "Rolled back", Class: "legacy"}, "settled": {Text: "Done", Class: "good"},
+		"planned": {Text: "Not armed", Class: "warn"}, "arming": {Text: "Arming", Class: "warn"}, "armed": {Text: "Armed", Class: "info"},
+		"cancelling": {Text: "Canceling", Class: "warn"}, "cancelled": {Text: "Canceled"}, "flipped": {Text: "Flipped", Class: "good"},
+		"rolled_back": {Text: "Rolled back", Class: "warn"}, "settled": {Text: "Settled", Class: "good"},
 	}[c.Phase]
 }
 
 // deeds are what leads on from here. Which they are, the API says.
-func deeds(c *admin.Cutover, sides [2]side, by admin.Person, flip, now time.Time, zone *time.Location) (all []deed) {
-	numbers := brief.Counted(c.Count, "number")
-	at := func(t time.Time) string { return brief.Dayed(t, now, zone) + " " + brief.PlaceOf(zone) }
-	for _, next := range c.Next {
-		words := strings.Fields(next.Command)
-		if len(words) < 2 {
+func deeds(c *admin.Cutover, sides [2]side, by admin.Person, clk clock) (all []deed) {
+	for i := range c.Next {
+		d, ok := deedOf(commandOf(&c.Next[i]).verb, c, sides, clk)
+		if !ok {
 			continue
 		}
-		d := deed{ID: words[1], Href: cutoverPath(c.Cutover) + "/" + words[1]}
 		need := admin.Operator
-		switch d.ID {
-		case "rehearse":
-			d.Label, d.Class = "Rehearse", "main"
-			d.Says = "Asks every edge where calls to all " + numbers + " would go around the flip, and places test calls. It changes nothing."
-		case "approve":
-			need = admin.Approver
-			if strings.Contains(next.Command, "rollback") {
-				d.Label, d.Href = "Approve a rollback", d.Href+"?action=rollback"
-				d.Says = "A second person agrees beforehand, so that one person alone can roll back at once."
-			} else {
-				d.Label, d.Class = "Review and approve", "main"
-				d.Says = "Somebody other than " + c.Author + ", with the role approver, agrees to exactly this plan."
-				if brief.AwaitsApproval(c) {
-					d.Says += " The approval also arms it."
-				}
+		if strings.HasPrefix(d.ID, "approve") {
+			if need = admin.Approver; by.Name == c.Author {
+				d.Not = "You planned this cutover, so another approver must approve it."
 			}
-			if by.Name == c.Author {
-				d.Not = "You wrote this plan. Send this page to somebody who may approve it."
-			}
-		case "arm":
-			d.Label, d.Class = "Arm", "main"
-			d.Says = numbers + " then go to " + sides[1].Name + " by themselves"
-			if !flip.IsZero() {
-				d.Says += " at " + at(flip)
-			}
-			d.Says += ". Until then it can be cancelled."
-			if c.Mode == "immediate" {
-				d.Says = numbers + " go to " + sides[1].Name + " within seconds, on every edge."
-			}
-		case "flip":
-			d.Label = "Flip now"
-			d.Says = numbers + " go to " + sides[1].Name + " within seconds, on every edge."
-			if now.Before(c.Open) {
-				d.Not = "Possible from " + at(c.Open) + " on, when its window opens."
-			}
-		case "move":
-			d.Label = "Move"
-			d.Says = "To another time between " + at(c.Open) + " and " + at(c.Close) + "."
-			if now.After(c.Open) {
-				d.Says = "To another time until " + at(c.Close) + "."
-			}
-		case "cancel":
-			d.Label = "Cancel"
-			d.Says = numbers + " stay with " + sides[0].Name + ". It can be armed again."
-		case "rollback":
-			d.Label, d.Class = "Roll back", "back"
-			d.Says = numbers + " return to " + sides[0].Name + " within seconds, on every edge."
-			if c.Return != nil {
-				d.Says += " That side is kept ready until " + at(*c.Return) + "."
-			}
-		default:
-			continue
 		}
 		if by.Role < need {
-			d.Not = "This needs the role " + need.String() + "."
+			d.Not = "Requires the " + need.String() + " role."
 		}
 		all = append(all, d)
 	}
 	return all
 }
 
-// wayBack says whether a rollback would work now.
+// deedOf returns the button for a command, or false if the page has none.
+func deedOf(verb string, c *admin.Cutover, sides [2]side, clk clock) (deed, bool) {
+	numbers, flip := brief.Counted(c.Count, "number"), brief.FlipOf(c)
+	d := deed{ID: verb, Href: cutoverPath(c.Cutover) + "/" + verb}
+	batch := func(label, class, says string) {
+		d.Label, d.Class, d.Says, d.Href = label, class, says, batchStep(verb, c.Cutover, label).Href
+	}
+	immediately := "Moves " + numbers + " to " + sides[1].Name + " on every edge within seconds."
+	switch verb {
+	case "request":
+		batch("Request approval", "main", "Checks and rehearses the plan. A second person's approval then arms it.")
+	case "hold":
+		batch("Hold", "", "Postpones the flip and keeps the approval.")
+	case "resume":
+		batch("Resume", "main", "Puts the flip back on the schedule.")
+	case "reschedule":
+		batch("Reschedule", "main", "The time of this cutover has passed.")
+	case "activated":
+		d.Label, d.Href, d.Says = "Record activation", orderPath(c.Order)+"/activated", "The cutover settles once the carrier has activated the port."
+	case "rehearse":
+		d.Label, d.Post, d.Says = "Rehearse", true, "Checks routing on every edge and places test calls. Changes nothing."
+	case "approve_rollback":
+		d.Label, d.Href = "Approve rollback", cutoverPath(c.Cutover)+"/approve?action=rollback"
+		d.Says = "Lets one operator roll back immediately if needed."
+	case "approve":
+		d.Label, d.Class, d.Says = "Review and approve", "main", "An approver other than "+c.Author+" must approve this plan."
+		if brief.AwaitsApproval(c) {
+			d.Says += " The approval also arms it."
+		}
+	case "arm":
+		d.Label, d.Class, d.Says = "Arm", "main", "Schedules the flip to "+sides[1].Name+"."
+		if c.Mode == "immediate" {
+			d.Says = immediately
+		} else if !flip.IsZero() {
+			d.Says = "Moves " + numbers + " to " + sides[1].Name + " automatically at " + clk.at(flip) + "."
+		}
+	case "flip":
+		if d.Label, d.Says = "Flip now", immediately; clk.now.Before(c.Open) {
+			d.Not = "Available when the window opens at " + clk.at(c.Open) + "."
+		}
+	case "move":
+		if d.Label, d.Says = "Move", "Picks another time between "+clk.at(c.Open)+" and "+clk.at(c.Close)+"."; clk.now.After(c.Open) {
+			d.Says = "Picks another time before " + clk.at(c.Close) + "."
+		}
+	case "cancel":
+		d.Label, d.Says = "Cancel", "Leaves "+numbers+" with "+sides[0].Name+". You can arm it again later."
+	case "rollback":
+		d.Label, d.Class, d.Says = "Roll back", "back", "Returns "+numbers+" to "+sides[0].Name+" on every edge within seconds."
+		if c.Return != nil {
+			d.Says += " The rollback window ends at " + clk.at(*c.Return) + "."
+		}
+	}
+	return d, d.Label != ""
+}
+
+// wayBack describes whether a rollback would work now.
 func wayBack(n *night, old side) string {
-	text := brief.Upper(old.Name) + " answers now"
+	text := brief.Upper(old.Name) + " is responding."
 	if why := brief.DarkOf(n.Edges, old.Word); why != "" {
-		text = brief.Upper(old.Name) + " does not answer now: " + why
+		text = brief.Upper(old.Name) + " is down: " + why + "."
 	}
 	for _, a := range n.Cutover.Approvals {
 		if a.Action == "rollback" && a.Void == "" {
-			return text + ", and " + a.By + " has agreed."
+			return text + " Approved by " + a.By + "."
 		}
 	}
-	for _, next := range n.Cutover.Next {
-		if strings.Contains(next.Command, " approve ") && strings.Contains(next.Command, "rollback") {
-			return text + ". First somebody with the role approver has to agree: nobody has yet."
-		}
+	if allows(&n.Cutover, "approve_rollback") {
+		return text + " A rollback must be approved first."
 	}
-	return text + "."
+	return text
 }
 
 func edgeRows(edges []admin.FleetEdge, c *admin.Cutover) (rows []edgeRow) {
@@ -319,16 +342,16 @@ func edgeRows(edges []admin.FleetEdge, c *admin.Cutover) (rows []edgeRow) {
 		}
 		for _, s := range e.Calls {
 			if s.Dark != "" {
-				r.State, r.Class = r.State+", "+s.Side+" dark", "bad"
+				r.State, r.Class = r.State+", "+s.Side+" down", "bad"
 			}
 		}
 		switch {
 		case c.Revision == nil:
-			r.Plan = "not armed"
+			r.Plan = "Not armed"
 		case e.Committed >= c.Revision.Number:
-			r.Plan = "yes, on disk"
+			r.Plan = "On disk"
 		default:
-			r.Plan = "not yet"
+			r.Plan = "Not yet"
 		}
 		rows = append(rows, r)
 	}

@@ -7,7 +7,15 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
+	"github.com/speakops/sipedge/sipedge/admin/brief"
 )
+
+var chicago = brief.ZoneOf("America/Chicago")
+
+// itemOf returns the row of a cutover as an operator sees it.
+func itemOf(n *night) workItem {
+	return newWorkItem(&n.Order, &n.Cutover, n.Edges, admin.Person{Role: admin.Operator}, n.Read)
+}
 
 // nightOf is a cutover of ten numbers whose flip is so far behind.
 func nightOf(phase string, behind time.Duration) *night {
@@ -42,13 +50,13 @@ func TestTheSentenceAnswersFirst(t *testing.T) {
 	missing := nightOf("armed", -time.Minute)
 	missing.Edges[1].Ready = false
 	for want, n := range map[string]*night{
-		"Safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant.":                               ahead,
-		"Not safe to go. 10 numbers go to SpeakOps by themselves, on 2 edges at the same instant. 1 edge is not ready.":      missing,
-		"12 calls since the flip: 1 failed, 9 answered, 1 busy or not answered, 1 being set up. North has had none of them.": behind,
-		"10 numbers are with SpeakOps. No call has come since the flip.":                                                     nightOf("flipped", time.Minute),
-		"10 numbers are back with north. They stay there until somebody arms it again.":                                      nightOf("rolled_back", time.Minute),
+		"Ready to flip. 10 numbers will move to SpeakOps at the scheduled time, on 2 edges.":                           ahead,
+		"Not safe to flip. 10 numbers will move to SpeakOps at the scheduled time, on 2 edges. 1 edge is not ready.":   missing,
+		"12 calls since the flip: 1 failed, 9 answered, 1 busy or unanswered, 1 being set up. No calls went to north.": behind,
+		"10 numbers are on SpeakOps. No calls since the flip.":                                                         nightOf("flipped", time.Minute),
+		"10 numbers are back on north. To retry, arm the cutover again.":                                               nightOf("rolled_back", time.Minute),
 	} {
-		if got := read(tell(n, admin.Person{}).Sentence); got != want {
+		if got := read(tell(n, admin.Person{}, chicago).Sentence); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
@@ -57,11 +65,11 @@ func TestTheSentenceAnswersFirst(t *testing.T) {
 func TestWhatIsDarkIsSaidAboveAll(t *testing.T) {
 	n := nightOf("armed", -time.Minute)
 	n.Edges[1].Calls = []admin.SideCalls{{Side: "speakops", Dark: "none of its gateways answers"}}
-	p := tell(n, admin.Person{})
-	if len(p.Alarms) != 1 || read(p.Alarms[0]) != "SpeakOps is dark: none of its gateways answers, from edge-2. If it flips now, calls fail." {
+	p := tell(n, admin.Person{}, chicago)
+	if len(p.Alarms) != 1 || read(p.Alarms[0]) != "SpeakOps is down: none of its gateways answers (seen on edge-2). Calls will fail if the cutover flips now." {
 		t.Errorf("alarms %v", p.Alarms)
 	}
-	if got := read(p.Sentence); !strings.HasPrefix(got, "Not safe to go.") {
+	if got := read(p.Sentence); !strings.HasPrefix(got, "Not safe to flip.") {
 		t.Errorf("it says %s", got)
 	}
 }
@@ -69,15 +77,15 @@ func TestWhatIsDarkIsSaidAboveAll(t *testing.T) {
 func TestACallOfTheOldSideAfterTheFlipIsAnAlarm(t *testing.T) {
 	n := nightOf("flipped", time.Minute)
 	n.had(-70*time.Second, "legacy", admin.CallSecond{Calls: 3, Answered: 3})
-	if p := tell(n, admin.Person{}); len(p.Alarms) != 0 {
+	if p := tell(n, admin.Person{}, chicago); len(p.Alarms) != 0 {
 		t.Errorf("calls before the flip give %v", p.Alarms)
 	}
 	n.had(-50*time.Second, "legacy", admin.CallSecond{Calls: 1, Rescued: 1}) // an exception that the plan allows
-	if p := tell(n, admin.Person{}); len(p.Alarms) != 0 {
+	if p := tell(n, admin.Person{}, chicago); len(p.Alarms) != 0 {
 		t.Errorf("a rescued call gives %v", p.Alarms)
 	}
 	n.had(-40*time.Second, "legacy", admin.CallSecond{Calls: 2})
-	if p := tell(n, admin.Person{}); len(p.Alarms) != 1 || read(p.Alarms[0]) != "2 calls went to north after the flip." {
+	if p := tell(n, admin.Person{}, chicago); len(p.Alarms) != 1 || read(p.Alarms[0]) != "2 calls went to north after the flip." {
 		t.Errorf("alarms %v", p.Alarms)
 	}
 }
@@ -93,7 +101,7 @@ func TestThePictureStaysSmall(t *testing.T) {
 		n.had(s, side, admin.CallSecond{Calls: 170, Answered: 160, Failed: 10})
 		n.Calls.Notable = append(n.Calls.Notable, admin.NotableCall{Call: "abcdef", Edge: "edge-1", At: n.Read.Add(s), Side: side, What: "failed"})
 	}
-	p := tell(n, admin.Person{}).Picture
+	p := tell(n, admin.Person{}, chicago).Picture
 	size := 0
 	for _, d := range p.Dots {
 		size += len(d.Path)
@@ -109,7 +117,7 @@ func TestWhenTheOldSideHadItsLastCall(t *testing.T) {
 	n.had(-62*time.Second, "legacy", admin.CallSecond{Calls: 1})
 	n.had(-30*time.Second, "legacy", admin.CallSecond{Calls: 1, Rescued: 1}) // an exception
 	n.had(-20*time.Second, "speakops", admin.CallSecond{Calls: 2})
-	rows := tell(n, admin.Person{}).Sides
+	rows := tell(n, admin.Person{}, chicago).Sides
 	if len(rows) != 3 || rows[0].Last != "09:59:58" || rows[1].Last != "10:00:40" || rows[2].Last != "10:00:30" {
 		t.Errorf("%+v", rows)
 	}
@@ -119,14 +127,14 @@ func TestWhatIsFoundOfTheNewSideIsSaid(t *testing.T) {
 	n := nightOf("flipped", time.Minute)
 	for finding, want := range map[string]string{
 		"works":         "All is well: 24 calls.",
-		"broken":        "All is well: 24 calls. The numbers are going back by themselves.",
+		"broken":        "All is well: 24 calls. Automatic rollback is in progress.",
 		"too_few_calls": "All is well: 24 calls.",
 	} {
 		n.Cutover.Watch = &admin.Watch{Finding: finding, Says: "all is well: 24 calls"}
 		if finding == "broken" {
 			n.Cutover.Watch.Rollback = "acts"
 		}
-		p := tell(n, admin.Person{})
+		p := tell(n, admin.Person{}, chicago)
 		if got := read(slices.Concat(p.Alarms...)) + read(p.Watched); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
@@ -137,12 +145,12 @@ func TestWhatIsFoundOfTheNewSideIsSaid(t *testing.T) {
 func TestAPageHasOneCountSinceTheFlip(t *testing.T) {
 	n := nightOf("flipped", 10*time.Minute)
 	n.Cutover.Watch = &admin.Watch{Finding: "works", Unsure: true, Says: "calls went wrong lately, which may be chance: 30 of 130 since the flip, 1 of 60 before it"}
-	w := tell(n, admin.Person{}).Watched
-	if got := read(w); got != "Calls went wrong lately, which may be chance. Before the flip 1 of 60 went wrong." || w[0].Class != "warn" {
+	w := tell(n, admin.Person{}, chicago).Watched
+	if got := read(w); got != "Calls went wrong lately, which may be chance. Before the flip, 1 of 60 calls had problems." || w[0].Class != "warn" {
 		t.Errorf("%q as %q", got, w[0].Class)
 	}
 	n.Cutover.Watch = &admin.Watch{Finding: "works", Says: "the new side works: none of 24 calls went wrong since the flip"}
-	if got := read(tell(n, admin.Person{}).Watched); got != "The new side works." {
+	if got := read(tell(n, admin.Person{}, chicago).Watched); got != "The new side works." {
 		t.Error(got)
 	}
 }
@@ -151,20 +159,22 @@ func TestOfADarkSideNothingElseIsFound(t *testing.T) {
 	n := nightOf("flipped", time.Minute)
 	n.Cutover.Watch = &admin.Watch{Finding: "works", Unsure: true, Says: "calls went wrong lately, which may be chance: 30 of 130 since the flip"}
 	n.Edges[0].Calls = []admin.SideCalls{{Side: "speakops", Dark: "its calls fail"}}
-	p := tell(n, admin.Person{})
+	p := tell(n, admin.Person{}, chicago)
 	if len(p.Alarms) != 1 || len(p.Watched) != 0 {
 		t.Errorf("alarms %v, and beside them %q", p.Alarms, read(p.Watched))
 	}
 	n.Cutover.Watch.Rollback = "acts"
-	if got := read(tell(n, admin.Person{}).Watched); got != " The numbers are going back by themselves." {
+	if got := read(tell(n, admin.Person{}, chicago).Watched); got != " Automatic rollback is in progress." {
 		t.Errorf("%q", got)
 	}
 }
 
-func TestTimesAreThoseOfTheOrder(t *testing.T) {
-	p := tell(nightOf("flipped", time.Minute), admin.Person{})
-	if want := "10:00:00 Chicago · 16:00:00 UTC"; p.Clock.When != want || p.Clock.Text != "+1:00" {
-		t.Errorf("%s %s, want +1:00 %s", p.Clock.Text, p.Clock.When, want)
+func TestTimesAreTheViewersWithTheOrdersBeside(t *testing.T) {
+	n := nightOf("flipped", time.Minute).shown()
+	for zone, want := range map[string]string{"America/Chicago": "Today 10:00 AM CST|", "America/New_York": "Today 11:00 AM EST|10:00 AM CST", "Asia/Tokyo": "Today 1:00 AM JST|Fri 10:00 AM CST"} {
+		if c := tell(n, admin.Person{}, brief.ZoneOf(zone)).Clock; c.When+"|"+c.Beside != want || c.Text != "+1:00" {
+			t.Errorf("%s: %+v, want +1:00 %s", zone, c, want)
+		}
 	}
 }
 
@@ -173,21 +183,21 @@ func TestBesideRollBackStandsWhetherItWouldWork(t *testing.T) {
 	n.Cutover.Next = []admin.Next{{Command: "cutoverctl rollback c-7"}}
 	says := func() string {
 		t.Helper()
-		p := tell(n, admin.Person{Name: "anna", Role: admin.Operator})
+		p := tell(n, admin.Person{Name: "anna", Role: admin.Operator}, chicago)
 		if len(p.Acts) != 1 {
 			t.Fatalf("%+v", p.Acts)
 		}
 		return p.Acts[0].Says
 	}
-	if got := says(); !strings.HasSuffix(got, " North answers now.") {
+	if got := says(); !strings.HasSuffix(got, " North is responding.") {
 		t.Error(got)
 	}
 	n.Cutover.Approvals = []admin.Approval{{Action: "arm", By: "cat"}, {Action: "rollback", By: "bo"}}
-	if got := says(); !strings.HasSuffix(got, " North answers now, and bo has agreed.") {
+	if got := says(); !strings.HasSuffix(got, " North is responding. Approved by bo.") {
 		t.Error(got)
 	}
 	n.Edges[0].Calls = []admin.SideCalls{{Side: "legacy", Dark: "its calls fail"}}
-	if got := says(); !strings.Contains(got, "North does not answer now: its calls fail, from edge-1") {
+	if got := says(); !strings.Contains(got, "North is down: its calls fail (seen on edge-1)") {
 		t.Error(got)
 	}
 }

@@ -3,6 +3,8 @@ package console
 import (
 	"net/http"
 	"net/url"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -34,12 +36,16 @@ func (c *Console) find(v *visit) error {
 		return v.ctx().Err()
 	}
 	p := &findPage{Text: text}
-	orders, paging, err := listOrders(v, "", orderSearch(text))
+	items, err := c.allWork(v)
+	if err == nil {
+		items, err = searchWork(v, items, text)
+	}
 	if err != nil && e.Err == nil { // numbers and calls can be found without Redis
 		return err
 	}
-	if p.Orders = orders; paging.Next != "" {
-		p.MoreOrders = Prefix + "orders?" + url.Values{"search": {text}, "after": {paging.Next}}.Encode()
+	slices.SortFunc(items, byUrgency)
+	if p.Orders = (boardGroup{Timed: true, Rows: rowsOf(items[:min(len(items), maxOtherDays)], v.clock)}); len(items) > maxOtherDays {
+		p.Total, p.MoreOrders = len(items), queueState{View: "all", Search: text}.url()
 	}
 	if isCall(text) {
 		for _, at := range brief.Live(e.Edges) {
@@ -52,17 +58,12 @@ func (c *Console) find(v *visit) error {
 			}
 		}
 	}
-	if page := onlyNumber(text, numbers, len(p.Orders)); page != "" {
+	if page := onlyNumber(text, numbers, len(items)); page != "" {
 		c.redirect(v, page)
 		return nil
 	}
-	for i := range numbers {
-		n := &numbers[i]
-		x, err := v.api.Explain(v.ctx(), admin.Question{Number: n.PublicNumber})
-		if err != nil {
-			return err
-		}
-		p.Numbers = append(p.Numbers, foundNumberOf(n, &x))
+	if p.Numbers, err = numberRows(v, numbers); err != nil {
+		return err
 	}
 	return c.render(v, http.StatusOK, "find.html", frame{Title: text, Page: p})
 }
@@ -72,56 +73,28 @@ func onlyNumber(text string, numbers []admin.NumberRecord, orders int) string {
 	if len(numbers) != 1 || orders > 0 || !isNumber(digitsOf(text)) {
 		return ""
 	}
-	return Prefix + "numbers/" + url.PathEscape(numbers[0].PublicNumber)
+	return numberPath(numbers[0].PublicNumber)
 }
 
 // findPage is what a text may mean.
 type findPage struct {
 	Text       string
-	Orders     []orderRow
+	Orders     boardGroup
+	Total      int    // of orders, if there are more
 	MoreOrders string // URL
-	Numbers    []foundNumber
-}
-
-type foundNumber struct{ Number, Href, Class, Side, Customer string }
-
-// foundNumberOf says where calls go now. The record alone does not: it follows a cutover only
-// when that is settled.
-func foundNumberOf(n *admin.NumberRecord, x *admin.Explanation) foundNumber {
-	f := foundNumber{Number: brief.Phone(n.PublicNumber), Href: Prefix + "numbers/" + url.PathEscape(n.PublicNumber), Customer: n.CustomerAssignment}
-	switch x.Kind {
-	case "route":
-		f.Class, f.Side = x.Authority, namesOf(n)[x.Authority]
-	case "hold":
-		f.Class, f.Side = "warn", "calls wait for a moment"
-	default:
-		f.Class, f.Side = "bad", "calls are refused"
-	}
-	return f
+	Numbers    []numberRow
 }
 
 // numbersLike are the numbers that begin so, else those that end so; for another text, those
 // of that customer.
 func numbersLike(v *visit, text string) ([]admin.NumberRecord, error) {
-	digits := digitsOf(text)
-	asks := []url.Values{{"customer_assignment": {text}}}
-	if isNumber(digits) {
-		plain := strings.TrimPrefix(digits, "+")
-		asks = []url.Values{{"prefix": {"+" + plain}}}
-		if len(digits) == 10 { // as people in North America write them
-			asks = append(asks, url.Values{"prefix": {"+1" + plain}})
-		}
-		if plain == digits {
-			asks = append(asks, url.Values{"suffix": {plain}})
-		}
+	digits, query := digitsOf(text), url.Values{"limit": {strconv.Itoa(pageSize)}}
+	if !isNumber(digits) {
+		digits = ""
+		query.Set("customer_assignment", text)
 	}
-	for _, ask := range asks {
-		ask.Set("limit", "50")
-		if page, err := v.api.Numbers(v.ctx(), ask); err != nil || len(page.Numbers) > 0 {
-			return page.Numbers, err
-		}
-	}
-	return nil, nil
+	page, err := matchNumbers(v, digits, query)
+	return page.Numbers, err
 }
 
 func digitsOf(text string) string {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
 	"github.com/speakops/sipedge/sipedge/admin/brief"
@@ -12,26 +11,38 @@ import (
 
 // importPage is a port order as its carrier has it, before and after it is taken over.
 type importPage struct {
-	Asked   admin.OrderImport
+	Fields  []field // as submitted
+	From    string
 	Who     string
 	What    string
 	Facts   []fact
 	Numbers []string
 	More    int
-	Correct []brief.Todo
-	Wrong   []admin.OrderException
+	Correct []findingRow
+	Wrong   []string
 	Plan    string // when it flips, or why there is no cutover yet
+}
+
+func importFields() []field {
+	return []field{
+		required("carrier", "Carrier", "Its name in carriers.accounts, such as telnyx."), required("number", "Carrier's order ID", ""),
+		{Name: "order", Label: "Order ID", Type: "text", Hint: "Defaults to the carrier's name and order ID."}, optional("customer", "Customer", ""), optional("losing", "Losing provider", ""),
+		{Name: "add", Label: "Create missing number records", Type: "checkbox"},
+	}
+}
+
+func newImportForm() *form {
+	return &form{Action: Prefix + "import", Title: "Import from carrier", Fields: importFields(), Button: "Preview", Class: "main",
+		Help: "The numbers, providers, FOC date and status come from the carrier's API. Nothing is saved until you confirm."}
+}
+
+func (c *Console) importForm(v *visit) error {
+	return c.render(v, http.StatusOK, "import-form.html", frame{Title: "Import from carrier", Nav: "orders", Page: newImportForm()})
 }
 
 // imported shows an order of a carrier's, and takes it over when somebody has looked at it.
 func (c *Console) imported(v *visit) error {
-	if v.session == nil {
-		return admin.NewProblem(403, "no_token", "taking over an order needs a person: make a token with `sipedge token` and log in with it")
-	}
-	if err := v.r.ParseForm(); err != nil {
-		return admin.NewProblem(400, "bad_request", "the form did not arrive whole; send it again")
-	}
-	form := func(name string) string { return strings.TrimSpace(v.r.PostForm.Get(name)) }
+	form := v.value
 	in := admin.OrderImport{
 		From: form("carrier") + ":" + form("number"), Order: form("order"), Customer: form("customer"), LosingProvider: form("losing"),
 		AddNumbers: form("add") == "true", DryRun: form("keep") != "true",
@@ -42,48 +53,46 @@ func (c *Console) imported(v *visit) error {
 		return err
 	}
 	if planned.Order == nil {
-		return admin.NewProblem(http.StatusBadGateway, "no_order", "the carrier's answer has no order in it")
+		return admin.NewProblem(http.StatusBadGateway, "no_order", "The carrier's response does not contain an order.")
 	}
 	if in.DryRun {
-		return c.render(v, http.StatusOK, "import.html", frame{Title: "From " + form("carrier"), Nav: "orders", Page: tellImport(&in, &planned, time.Now())})
+		p := tellImport(&in, &planned, v.clock)
+		refill(v, p.Fields)
+		return c.render(v, http.StatusOK, "import.html", frame{Title: "Import from " + form("carrier"), Nav: "orders", Page: p})
 	}
-	told := "Taken over. It follows " + form("carrier") + " from now on."
+	message := "Order imported. It now syncs from " + form("carrier") + "."
 	if n := planned.Lint.Blocking; n > 0 {
-		told += " " + brief.Upper(brief.Counted(n, "thing")) + " to correct before it can be armed."
+		message += " " + brief.Counted(n, "issue") + " must be resolved before it can be armed."
 	}
-	v.session.tell(told)
-	c.redirect(v, orderPath(planned.Order.Order))
-	return nil
+	return c.done(v, message, orderPath(planned.Order.Order))
 }
 
-func tellImport(in *admin.OrderImport, planned *admin.Planned, now time.Time) *importPage {
+func tellImport(in *admin.OrderImport, planned *admin.Planned, clk clock) *importPage {
 	o, x := planned.Order, planned.Cutover
-	row := orderRowOf(o, now)
-	p := &importPage{Asked: *in, Who: row.Who, What: row.What, Wrong: o.Exceptions, Correct: corrections(&planned.Lint)}
+	p := &importPage{Fields: importFields(), From: in.From, Who: cmp.Or(o.CustomerAssignment, o.Order), What: summaryOf(o), Wrong: exceptionTexts(o, clk), Correct: openFindings(&planned.Lint, "", clk)}
 	p.Numbers, p.More = numbersOf(o)
-	zone := brief.ZoneOf(cmp.Or(o.Zone, planned.Lint.Zone))
+	zone := cmp.Or(o.Zone, planned.Lint.Zone)
 	add := func(name, text string) {
 		if text != "" {
 			p.Facts = append(p.Facts, fact{name, text, ""})
 		}
 	}
 	if c := o.CarrierOrder; c != nil {
-		add("At "+c.Carrier, cmp.Or(strings.ReplaceAll(c.Status, "-", " "), c.ID))
-		add("Its port desk asks for", c.SupportKey)
+		add("Carrier status", cmp.Or(strings.ReplaceAll(c.Status, "-", " "), c.ID))
+		add("Support key", c.SupportKey)
 	}
-	add("Here", brief.Plain(o.PortingState))
-	add("Numbers", brief.Thousands(o.Count)+", "+brief.Plain(o.NumberType))
+	add("Status", stateLabel(o.PortingState).Text)
 	if o.Due != nil {
-		add("Date by the carrier", brief.Both(*o.Due, now, zone))
+		add("FOC date", clk.both(*o.Due, zone))
 	}
-	add("Account check", brief.Plain(o.Validation))
+	add("Validation", brief.Plain(o.Validation))
 	switch {
 	case x == nil:
-		p.Plan = "There is no cutover yet: it is made when the carrier confirms a date."
+		p.Plan = "The cutover is planned when the carrier confirms an FOC date."
 	case x.At != nil:
-		p.Plan = "Its cutover flips at " + brief.Both(*x.At, now, zone) + ", once it is armed."
+		p.Plan = "Once armed, the cutover flips at " + clk.both(*x.At, zone) + "."
 	default:
-		p.Plan = "Its cutover flips between " + brief.Both(x.Open, now, zone) + " and " + brief.Both(x.Close, now, zone) + ", when the carrier says that the port is active and once it is armed."
+		p.Plan = "Once armed, the cutover flips when the carrier activates the port, between " + clk.at(x.Open) + " and " + clk.at(x.Close) + "."
 	}
 	return p
 }

@@ -43,27 +43,27 @@ func TestAnOrderIsSeenBeforeItIsTakenOver(t *testing.T) {
 	anna.login(tokens["anna"])
 	vic.login(tokens["vic"])
 
-	if _, body, _ := anna.get("/console/orders"); !strings.Contains(body, "Take an order over from a carrier") {
+	if _, body, _ := anna.get("/console/orders"); !strings.Contains(body, "Import from carrier") {
 		t.Errorf("an operator gets no form: %.600s", body)
 	}
-	if _, body, _ := vic.get("/console/orders"); strings.Contains(body, "Take an order over from a carrier") {
+	if _, body, _ := vic.get("/console/orders"); strings.Contains(body, "Import from carrier") {
 		t.Error("a viewer gets a form that is refused")
 	}
 	form := url.Values{"carrier": {"telnyx"}, "number": {"77"}, "customer": {"globex"}, "add": {"true"}}
 	code, body, _ := anna.post(anna.at, "/console/import", form)
-	for _, want := range []string{"Nothing is kept yet", "&#43;1 202 555 0143", "16:00:00 Chicago", "foc date confirmed", "the PIN is &lt;b&gt;wrong", "nobody has moved the emergency address", "move it, then edit the checklist", `name="customer" value="globex"`, `name="add" value="true"`} {
+	for _, want := range []string{"nothing is saved yet", "&#43;1 202 555 0143", "10:00 PM UTC (4:00 PM CST)", "foc date confirmed", "the PIN is &lt;b&gt;wrong", "Nobody has moved the emergency address", "Move it, then edit the checklist", `name="customer" value="globex"`, `name="add" value="true"`} {
 		if !strings.Contains(body, want) {
 			t.Errorf("%d: what came back does not say %s:\n%s", code, want, body)
 		}
 	}
-	if strings.Contains(body, "taken by somebody") {
+	if strings.Contains(body, "aken by somebody") {
 		t.Error("a warning that somebody has taken upon himself is to be corrected")
 	}
 	if len(d.asked) != 1 || !d.asked[0].DryRun {
 		t.Fatalf("asked %+v", d.asked)
 	}
 	form.Set("keep", "true")
-	if code, body, _ := anna.post(anna.at, "/console/import", form); code != http.StatusOK || !strings.Contains(body, "It follows telnyx from now on. 1 thing to correct") {
+	if code, body, _ := anna.post(anna.at, "/console/import", form); code != http.StatusOK || !strings.Contains(body, "It now syncs from telnyx. 1 issue must be resolved") {
 		t.Errorf("%d %.900s", code, body)
 	}
 	if want := (admin.OrderImport{From: "telnyx:77", Customer: "globex", AddNumbers: true}); len(d.asked) != 2 || d.asked[1] != want {
@@ -72,7 +72,7 @@ func TestAnOrderIsSeenBeforeItIsTakenOver(t *testing.T) {
 	if code, body, _ := vic.post(vic.at, "/console/import", form); code != http.StatusForbidden || len(d.asked) != 2 {
 		t.Errorf("a viewer takes an order over: %d %.600s", code, body)
 	}
-	if code, body, _ := anna.post(anna.at, "/console/import", url.Values{"carrier": {"telnyx"}, "number": {"78"}}); code != http.StatusNotFound || !strings.Contains(body, "telnyx has no order") {
+	if code, body, _ := anna.post(anna.at, "/console/import", url.Values{"carrier": {"telnyx"}, "number": {"78"}}); code != http.StatusNotFound || !strings.Contains(body, "Telnyx has no order") {
 		t.Errorf("%d %.600s", code, body)
 	}
 }

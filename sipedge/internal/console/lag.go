@@ -20,18 +20,18 @@ func lagging(edges []admin.FleetEdge, c *admin.Cutover, now time.Time) []bit {
 	var late []bit
 	for i := range all {
 		if why := lagOf(&all[i], c, now); len(why) > 0 {
-			late = append(late, brief.Strong("bad", "%s lags:", brief.NameOf(all[i].Edge)), brief.Say(" %s. ", strings.Join(why, ", ")))
+			late = append(late, brief.Strong("bad", "%s is behind:", brief.NameOf(all[i].Edge)), brief.Say(" %s. ", strings.Join(why, ", ")))
 		}
 	}
 	switch {
 	case len(late) > 0:
 		return late
 	case len(all) == 0:
-		return []bit{brief.Say("No edge is known.")}
+		return []bit{brief.Say("No edges are registered.")}
 	case c != nil && c.Revision != nil:
-		return []bit{brief.Strong("good", "No edge lags."), brief.Say(" %s ready and has this plan on disk.", map[bool]string{true: "The only one is", false: "Each is"}[len(all) == 1])}
+		return []bit{brief.Strong("good", "All edges are in sync."), brief.Say(" Each is ready and has this plan on disk.")}
 	}
-	return []bit{brief.Strong("good", "No edge lags.")}
+	return []bit{brief.Strong("good", "All edges are in sync.")}
 }
 
 func lagOf(e *admin.FleetEdge, c *admin.Cutover, now time.Time) (why []string) {
@@ -43,10 +43,10 @@ func lagOf(e *admin.FleetEdge, c *admin.Cutover, now time.Time) (why []string) {
 		why = append(why, text)
 	}
 	if e.Heartbeat != nil && now.Sub(*e.Heartbeat) > newsOld {
-		why = append(why, "it was last heard "+brief.SpanText(now.Sub(*e.Heartbeat))+" ago")
+		why = append(why, "its last heartbeat was "+brief.SpanText(now.Sub(*e.Heartbeat))+" ago")
 	}
 	if age := time.Duration(e.TableAge * float64(time.Second)); age > numbersOld {
-		why = append(why, "its numbers were confirmed "+brief.SpanText(age)+" ago")
+		why = append(why, "its number table was last confirmed "+brief.SpanText(age)+" ago")
 	}
 	if c != nil && c.Revision != nil && e.Committed < c.Revision.Number {
 		why = append(why, "it does not have this plan yet")

@@ -27,7 +27,7 @@ func (c *Console) stream(v *visit, parts []part, next func(done <-chan struct{})
 	if c.streams.Add(1) > maxStreams {
 		c.streams.Add(-1)
 		v.w.Header().Set("Retry-After", "5")
-		http.Error(v.w, "too many screens are open on this edge; close one, or use another edge", http.StatusServiceUnavailable)
+		http.Error(v.w, "too many live pages are open on this edge; close one, or use another edge", http.StatusServiceUnavailable)
 		return nil
 	}
 	defer c.streams.Add(-1)
@@ -63,7 +63,7 @@ func (c *Console) stream(v *visit, parts []part, next func(done <-chan struct{})
 		for _, p := range parts {
 			text, err := c.piece(p, data)
 			if err != nil {
-				c.Log.Error("a part of a page failed", "part", p.ID, "error", err)
+				c.Log.Error("console update failed", "part", p.ID, "error", err)
 				return nil
 			}
 			if sent[p.ID] != text {

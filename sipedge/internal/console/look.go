@@ -44,10 +44,10 @@ func (l *linkList) cutoverOf(secret string, now time.Time) string {
 
 // spectator makes the page of a cutover for people who have only a link: without a
 // number that somebody called, a way to a ladder, or anything to press.
-func spectator(n *night) *cutoverPage {
-	p := tell(n, admin.Person{})
+func spectator(n *night, zone *time.Location) *cutoverPage {
+	p := tell(n, admin.Person{}, zone)
 	p.drawn, p.Sentence, p.Picture.Marks = &drawn{}, slices.Clone(p.Sentence), slices.Clone(p.Picture.Marks)
-	p.Acts, p.Todo, p.Past, p.Edges, p.Writes = nil, nil, nil, nil, false
+	p.Acts, p.Todo, p.Past, p.Edges, p.Exceptions, p.Writes = nil, nil, nil, nil, nil, false
 	p.Agreed, p.Accepted, p.Numbers, p.Last, p.Networks, p.OrderPage = nil, nil, nil, nil, nil, ""
 	for i := range p.Picture.Marks {
 		p.Picture.Marks[i].Href, p.Picture.Marks[i].Title = "", brief.Plain(p.Picture.Marks[i].Kind)
@@ -68,17 +68,17 @@ func (c *Console) look(w http.ResponseWriter, r *http.Request) {
 	if l := c.links.get(r.Context(), ""); l != nil {
 		id = l.cutoverOf(secret, time.Now())
 	}
-	v := &visit{w: w, r: r}
+	v := newVisit(w, r)
 	if id == "" {
-		c.showProblem(v, admin.NewProblem(http.StatusForbidden, "no_such_link", "This link has ended, or was withdrawn. Ask whoever sent it for another."))
+		c.showProblem(v, admin.NewProblem(http.StatusForbidden, "no_such_link", "This link has expired or was revoked. Ask the sender for a new one."))
 		return
 	}
 	n := c.nights.get(r.Context(), id)
 	if n == nil || n.Facts.IsZero() {
-		c.showProblem(v, admin.NewProblem(http.StatusServiceUnavailable, "store_away", "This edge cannot read the cutover now. Load the page again in a moment."))
+		c.showProblem(v, admin.NewProblem(http.StatusServiceUnavailable, "store_away", "This edge cannot read the cutover right now. Try again in a moment."))
 		return
 	}
-	p := n.linked()
+	p := n.linked(v.clock.zone)
 	if err := c.render(v, http.StatusOK, "look.html", frame{Title: p.Who, Bare: true, Live: Prefix + "look/" + secret + "/live", Page: p}); err != nil {
 		c.showProblem(v, err)
 	}
@@ -95,18 +95,19 @@ func (c *Console) lookLive(w http.ResponseWriter, r *http.Request) {
 	}
 	id := l.cutoverOf(secret, time.Now())
 	if id == "" {
-		http.Error(w, "this link has ended", http.StatusForbidden)
+		http.Error(w, "this link has expired or was revoked", http.StatusForbidden)
 		return
 	}
+	v := newVisit(w, r)
 	n, away := c.nights.open(id)
 	defer away()
 	next := follow(n, func(n *night) stamped {
 		if n.Facts.IsZero() {
 			return nil
 		}
-		return n.linked()
+		return n.linked(v.clock.zone)
 	})
-	err := c.stream(&visit{w: w, r: r}, lookParts, func(done <-chan struct{}) stamped {
+	err := c.stream(v, lookParts, func(done <-chan struct{}) stamped {
 		page := next(done)
 		if now, _ := links.latest(); now == nil || now.cutoverOf(secret, time.Now()) != id {
 			return nil
@@ -114,6 +115,6 @@ func (c *Console) lookLive(w http.ResponseWriter, r *http.Request) {
 		return page
 	})
 	if err != nil {
-		c.Log.Error("a page of the console failed", "path", Prefix+"look/", "error", err)
+		c.Log.Error("console page failed", "path", Prefix+"look/", "error", err)
 	}
 }

@@ -2,11 +2,10 @@ package console
 
 import (
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
-	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -18,30 +17,23 @@ type lookupPage struct {
 	admin.Lookups
 	Confirm string // the numbers to look up, if the operator has yet to confirm the cost
 	Omitted int    // numbers beyond maxLookups
+	clock   clock
 }
+
+// Time formats the time of a lookup.
+func (p *lookupPage) Time(t time.Time) string { return p.clock.at(t) }
 
 // lookUp queries portability data. For more than one number, it shows the count first.
 func (c *Console) lookUp(v *visit) error {
-	if err := v.r.ParseForm(); err != nil {
-		return admin.NewProblem(http.StatusBadRequest, "bad_request", "the form is incomplete; submit it again")
+	numbers, err := v.phoneNumbers("numbers")
+	if err != nil {
+		return err
 	}
-	plan, _ := e164.PlanFor("US")
-	in := admin.LookupRequest{DryRun: true}
-	for _, text := range strings.FieldsFunc(v.r.PostForm.Get("numbers"), func(r rune) bool { return r == ',' || r == '\n' }) {
-		if strings.TrimSpace(text) == "" {
-			continue
-		}
-		span, err := plan.ReadText(text)
-		if err != nil {
-			return admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "%.40q is %s", text, err)
-		}
-		in.Numbers = append(in.Numbers, span.String())
-	}
+	in := admin.LookupRequest{Numbers: numbers, DryRun: true}
 	if len(in.Numbers) == 0 {
-		return admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "enter at least one number")
+		return invalid("Enter at least one number.")
 	}
-	var p lookupPage
-	var err error
+	p := lookupPage{clock: v.clock}
 	if p.Lookups, err = v.api.LookUp(v.ctx(), in); err != nil {
 		return err
 	}
@@ -61,10 +53,9 @@ func (c *Console) lookUp(v *visit) error {
 
 // applyLookup writes the descriptive fields that the results page showed as different.
 func (c *Console) applyLookup(v *visit) error {
-	formErr := v.r.ParseForm()
 	revision, err := strconv.ParseUint(v.r.PostForm.Get("revision"), 10, 64)
-	if formErr != nil || err != nil {
-		return admin.NewProblem(http.StatusBadRequest, "bad_request", "the form is incomplete; look the number up again")
+	if err != nil {
+		return admin.NewProblem(http.StatusBadRequest, "bad_request", "The form is incomplete. Look up the number again.")
 	}
 	number, fields := v.r.PathValue("number"), map[string]string{}
 	for _, name := range []string{"lrn", "underlying_carrier", "current_serving_provider", "original_assignee"} {
@@ -75,9 +66,5 @@ func (c *Console) applyLookup(v *visit) error {
 	if _, err := v.api.SetNumber(v.ctx(), number, admin.NumberChange{Fields: fields}, revision); err != nil {
 		return err
 	}
-	if v.session != nil {
-		v.session.tell("Record updated.")
-	}
-	c.redirect(v, Prefix+"numbers/"+url.PathEscape(number))
-	return nil
+	return c.done(v, "Record updated.", numberPath(number))
 }

@@ -50,7 +50,7 @@ func TestLookupsStateTheirCountFirst(t *testing.T) {
 		{vic, two, http.StatusForbidden, "operator", 0},
 		{anna, url.Values{"numbers": {"north"}}, http.StatusUnprocessableEntity, "north", 0},
 		{anna, url.Values{"numbers": {" , "}}, http.StatusUnprocessableEntity, "at least one number", 0},
-		{anna, two, http.StatusOK, "This makes 2 lookups", 0},
+		{anna, two, http.StatusOK, "This will make 2 lookups", 0},
 		{anna, url.Values{"numbers": two["numbers"], "confirmed": {"true"}}, http.StatusOK, "&lt;b&gt;North", 2},
 		{anna, url.Values{"numbers": {"+12025550102"}}, http.StatusOK, `name="underlying_carrier" value="north"`, 3},
 	} {

@@ -21,14 +21,32 @@ type night struct {
 	Past []admin.JournalEntry // the oldest first
 	Err  error                // why the facts are old, or missing
 
-	page, linked func() *cutoverPage // made once for all screens
+	pages *sync.Map // of func() *cutoverPage by pageKey, shared by all screens
 }
 
-// shown lets all screens share one page. Without it every call makes a new one.
+// pageKey identifies one rendering of a cutover.
+type pageKey struct {
+	zone      string
+	spectator bool
+}
+
+// shown lets all screens in a time zone share one page. Without it every call makes a new one.
 func (n *night) shown() *night {
-	n.page = sync.OnceValue(func() *cutoverPage { return tellAll(n) })
-	n.linked = sync.OnceValue(func() *cutoverPage { return spectator(n) })
+	n.pages = new(sync.Map)
 	return n
+}
+
+func (n *night) cached(key pageKey, build func() *cutoverPage) *cutoverPage {
+	if n.pages == nil {
+		return build()
+	}
+	once, _ := n.pages.LoadOrStore(key, sync.OnceValue(build))
+	return once.(func() *cutoverPage)()
+}
+
+// linked returns the page for viewers who have only a link.
+func (n *night) linked(zone *time.Location) *cutoverPage {
+	return n.cached(pageKey{zone.String(), true}, func() *cutoverPage { return spectator(n, zone) })
 }
 
 // now is store time.

@@ -6,10 +6,8 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 	"github.com/speakops/sipedge/sipedge/admin/brief"
@@ -17,111 +15,147 @@ import (
 
 // numberPage is one public number.
 type numberPage struct {
-	Number   string
-	Phone    string
-	Path     string
-	Customer string
-	Sentence []bit
-	Turns    []string
-	Facts    []fact
-	Behind   bool // the record still names the side from before a cutover
-	Steps    []admin.ExplainStep
-	Another  string // what would change the answer
-	At       string // the instant that was asked about, else now, by the clock of Zone
-	Zone     string
-	Past     []pastRow
-	Changes  []pastRow // of the record, newest first
-	Calls    []callRow
-	Orders   []orderRow
-	Override string // the one in force
-	MayMove  bool
+	Number     string
+	Phone      string
+	Path       string
+	Customer   string
+	Exceptions [][]bit
+	Sentence   []bit
+	Turns      []string
+	Sides      []detailRow // the destination of each side
+	Facts      []fact
+	Behind     bool // the record still names the side from before a cutover
+	Steps      []admin.ExplainStep
+	Another    string // what would change the answer
+	At         field  // the time to ask about
+	Switch     *form
+	Past       []pastRow
+	Changes    []pastRow // of the record, newest first
+	Calls      []callRow
+	Orders     []workRow
+	Override   string // the one in force
+	MayMove    bool
 }
 
-func (c *Console) number(v *visit) error {
-	number := v.r.PathValue("number")
+var overrideNames = map[string]string{"force_legacy": "Forced to legacy", "force_speakops": "Forced to SpeakOps", "block": "Blocked"}
+
+func (c *Console) number(v *visit) error { return c.showNumber(v, nil) }
+
+// showNumber renders the page of a number. switchErr is why a switch was rejected, or nil.
+func (c *Console) showNumber(v *visit, switchErr error) (err error) {
+	number, clk, status := v.r.PathValue("number"), v.clock, http.StatusOK
 	question := admin.Question{Number: number}
-	p := &numberPage{Number: number, Phone: brief.Phone(number), Path: Prefix + "numbers/" + url.PathEscape(number), At: v.r.URL.Query().Get("at"), MayMove: v.may(admin.Operator)}
-	now, zone := time.Now(), time.UTC
-	history, past := v.api.NumberHistory(v.ctx(), number)
-	if past == nil && len(history.Orders) > 0 {
-		zone = brief.ZoneOf(history.Orders[len(history.Orders)-1].Zone)
-	}
-	if p.Zone = brief.PlaceOf(zone); p.At != "" {
-		at, err := instantIn(p.At, zone)
-		if err != nil {
+	p := &numberPage{Number: number, Phone: brief.Phone(number), Path: numberPath(number), MayMove: v.may(admin.Operator),
+		At: field{Name: "at", Label: "Date and time (" + clk.label(clk.now) + ")", Type: "datetime-local", Value: cmp.Or(v.value("at"), clk.now.In(clk.zone).Format(inputTime)), Required: true}}
+	if v.value("at") != "" {
+		if question.At, err = clk.parse(v.value("at")); err != nil {
 			return err
 		}
-		question.At = at
 	}
 	x, err := v.api.Explain(v.ctx(), question)
 	if err != nil {
 		return err
 	}
 	record, err := v.api.Number(v.ctx(), number, false)
-	var none *admin.Problem
-	if known := errors.As(err, &none) && none.Status == http.StatusNotFound; err != nil && !known {
+	if problem, ok := errors.AsType[*admin.Problem](err); err != nil && (!ok || problem.Status != http.StatusNotFound) {
 		return err
 	}
-	p.explain(&x, &record, question.At, now, zone)
-	if p.At == "" {
-		p.At = now.In(zone).Format("2006-01-02T15:04")
+	p.explain(&x, &record, question.At, clk)
+	if p.MayMove && record.PublicNumber != "" {
+		p.Switch = switchForm(p.Path, record.RoutingAuthority, clk)
 	}
-	for i := range history.Orders {
-		p.Orders = append(p.Orders, orderRowOf(&history.Orders[i], now))
+	if switchErr != nil {
+		messages, code := inputErrors(switchErr, clk)
+		if messages == nil || p.Switch == nil {
+			return switchErr
+		}
+		p.Switch.Errors, status = messages, code
+		refill(v, p.Switch.Fields)
 	}
-	for i := len(history.Entries) - 1; i >= 0 && len(p.Past) < maxRows; i-- {
-		if r, ok := pastRowOf(&history.Entries[i], now, zone); ok {
-			p.Past = append(p.Past, r)
+	p.addHistory(v)
+	if l := c.lists.get(v.ctx(), url.Values{"number": {number}}.Encode()); l != nil {
+		for i := range l.Calls[:min(10, len(l.Calls))] {
+			p.Calls = append(p.Calls, callRowOf(&l.Calls[i], clk))
 		}
 	}
-	changes, _ := v.api.NumberChanges(v.ctx(), number) // the page works without Redis
+	return c.render(v, status, "number.html", frame{Title: p.Phone, Nav: "numbers", Page: p})
+}
+
+// addHistory adds the orders of the number and the changes to its record. It ignores errors, so
+// that the page works without Redis.
+func (p *numberPage) addHistory(v *visit) {
+	history, _ := v.api.NumberHistory(v.ctx(), p.Number)
+	for i := range history.Orders {
+		o := &history.Orders[i]
+		item := newWorkItem(o, nil, nil, v.by, v.clock.now)
+		row := item.row(v.clock)
+		if row.Detail = summaryOf(o); o.Kind == "switch" {
+			row.Href, row.Status = cutoverPath(o.Order), bit{}
+		}
+		p.Orders = append(p.Orders, row)
+		for _, text := range exceptionTexts(o, v.clock) {
+			p.Exceptions = append(p.Exceptions, []bit{brief.Strong("name", "%s ", text), {Text: "Open the order", Href: row.Href}})
+		}
+	}
+	p.Past = timeline(history.Entries, v.clock)
+	p.Past = p.Past[:min(len(p.Past), maxRows)]
+	changes, _ := v.api.NumberChanges(v.ctx(), p.Number)
 	for _, change := range slices.Backward(changes) {
-		row := pastRow{At: brief.Dayed(change.At.Truncate(time.Second), now, zone), Who: change.Who, Text: change.Text}
+		row := pastRow{At: v.clock.at(change.At), Who: change.Who, Text: v.clock.localize(change.Text)}
 		if change.Via != "" {
 			row.Text = "(" + change.Via + ") " + row.Text
 		}
 		p.Changes = append(p.Changes, row)
 	}
-	if l := c.lists.get(v.ctx(), url.Values{"number": {number}}.Encode()); l != nil {
-		for i := range l.Calls[:min(20, len(l.Calls))] {
-			p.Calls = append(p.Calls, callRowOf(&l.Calls[i], now))
-		}
-	}
-	return c.render(v, http.StatusOK, "number.html", frame{Title: p.Phone, Nav: "numbers", Page: p})
 }
 
-// explain says where calls go, and why.
-func (p *numberPage) explain(x *admin.Explanation, r *admin.NumberRecord, at, now time.Time, zone *time.Location) {
+// explain describes where calls go at a time, or now if it is zero, and why.
+func (p *numberPage) explain(x *admin.Explanation, r *admin.NumberRecord, at time.Time, clk clock) {
 	p.Customer = r.CustomerAssignment
-	name := namesOf(r)
-	when, because := "Calls go to ", brief.Because(x.Because)
+	name, because := namesOf(r), brief.Because(x.Because)
+	subject := "Calls "
 	if !at.IsZero() {
-		when = "At " + brief.Both(at, now, zone) + " a call would go to "
+		subject = "At " + clk.at(at) + ", calls "
 	}
-	if at.After(now) {
-		because = "by then " + because
+	if at.After(clk.now) {
+		because = "by then, " + because
 	}
 	switch x.Kind {
 	case "route":
-		p.Sentence = []bit{brief.Say("%s", when), brief.Strong(x.Authority, "%s", name[x.Authority]), brief.Say(": %s.", because)}
+		p.Sentence = []bit{brief.Say("%sgo to ", subject), brief.Strong(x.Authority, "%s", name[x.Authority]), brief.Say(": %s.", because)}
 	case "hold":
-		p.Sentence = []bit{brief.Say("Calls wait for a moment: %s.", because)}
+		p.Sentence = []bit{brief.Say("%sare briefly held: %s.", subject, because)}
 	default:
-		p.Sentence = []bit{brief.Strong("bad", "Calls are refused"), brief.Say(": %s.", because)}
+		p.Sentence = []bit{brief.Strong("bad", "%sare rejected", subject), brief.Say(": %s.", because)}
 	}
 	for _, t := range x.Turnings {
-		p.Turns = append(p.Turns, "From "+brief.Both(t.At, now, zone)+" on "+turned(&t, name))
+		p.Turns = append(p.Turns, "From "+clk.at(t.At)+", calls "+turned(&t, name))
 	}
 	p.Behind = x.Kind == "route" && at.IsZero() && r.Override == "" && r.RoutingAuthority != "" && r.RoutingAuthority != x.Authority
-	p.Steps, p.Another = x.Steps, x.Otherwise
-	if r.Override != "" && r.OverrideUntil != nil && now.Before(*r.OverrideUntil) {
-		p.Override = brief.Plain(r.Override) + " until " + brief.Both(*r.OverrideUntil, now, zone) + ", by " + r.OverrideAuthor + ": " + r.OverrideReason
+	p.Another = clk.localize(x.Otherwise)
+	for _, s := range x.Steps {
+		p.Steps = append(p.Steps, admin.ExplainStep{Rule: s.Rule, Says: clk.localize(s.Says)})
+	}
+	if override := newNumberRow(r, x, clk).Override; override != "" {
+		p.Override = override + " by " + r.OverrideAuthor + ": " + r.OverrideReason
+	}
+	if r.PublicNumber == "" {
+		return
+	}
+	for _, s := range [][4]string{{"legacy", "Legacy", r.LegacyDestination, r.LegacyRoute}, {"speakops", "SpeakOps", r.SpeakOpsDestination, r.SpeakOpsRoute}} {
+		row := detailRow{Name: s[1], Value: []bit{{Text: cmp.Or(brief.Phone(s[2]), "The number itself")}}, Note: "Route " + s[3]}
+		if s[3] == "" {
+			row.Note = "Default route"
+		}
+		if x.Kind == "route" && x.Authority == s[0] && at.IsZero() {
+			row.Value = append(row.Value, brief.Say(" "), brief.Strong("tag good", "Active"))
+		}
+		p.Sides = append(p.Sides, row)
 	}
 	for _, f := range []fact{
-		{"routing_authority", r.RoutingAuthority, r.RoutingAuthority}, {"porting_state", r.PortingState, ""}, {"number_type", r.NumberType, ""},
-		{"current_serving_provider", r.CurrentServingProvider, ""}, {"losing_provider", r.LosingProvider, ""}, {"underlying_carrier", r.UnderlyingCarrier, ""},
-		{"original_assignee", r.OriginalAssignee, ""}, {"customer_assignment", r.CustomerAssignment, ""}, {"lrn", r.LRN, ""},
-		{"legacy_destination", r.LegacyDestination, ""}, {"speakops_destination", r.SpeakOpsDestination, ""},
+		{"Routing authority", r.RoutingAuthority, r.RoutingAuthority}, {"Porting state", r.PortingState, ""}, {"Number type", r.NumberType, ""},
+		{"Serving provider", r.CurrentServingProvider, ""}, {"Losing provider", r.LosingProvider, ""}, {"Underlying carrier", r.UnderlyingCarrier, ""},
+		{"Original assignee", r.OriginalAssignee, ""}, {"LRN", r.LRN, ""},
 	} {
 		if f.Text != "" {
 			p.Facts = append(p.Facts, f)
@@ -129,61 +163,72 @@ func (p *numberPage) explain(x *admin.Explanation, r *admin.NumberRecord, at, no
 	}
 }
 
-// namesOf is what the two sides of a number are called.
+// namesOf returns the display names of a number's two sides.
 func namesOf(r *admin.NumberRecord) map[string]string {
-	return map[string]string{"legacy": cmp.Or(r.LosingProvider, r.CurrentServingProvider, "the legacy side"), "speakops": "SpeakOps"}
+	legacy := cmp.Or(r.LosingProvider, r.CurrentServingProvider)
+	if legacy == "" || providerName(legacy) == "SpeakOps" {
+		legacy = "the legacy side"
+	}
+	return map[string]string{"legacy": legacy, "speakops": "SpeakOps"}
 }
 
-// turned says where calls go from an instant on.
+// turned completes "From TIME, calls ...".
 func turned(t *admin.ExplainTurns, name map[string]string) string {
-	because := "by then " + brief.Because(t.Because)
+	because := "by then, " + brief.Because(t.Because)
 	if routing.Because(t.Because) == routing.Cut {
-		because = "that is the time of its cutover"
+		because = "its cutover flips then"
 	}
 	switch t.Kind {
 	case "route":
-		return "they go to " + name[t.Authority] + ": " + because + "."
+		return "go to " + name[t.Authority] + ": " + because + "."
 	case "hold":
-		return "they wait for a moment: " + because + "."
+		return "are briefly held: " + because + "."
 	}
-	return "they are refused: " + because + "."
+	return "are rejected: " + because + "."
 }
 
-// instantIn reads what a form says of a time.
-func instantIn(text string, zone *time.Location) (time.Time, error) {
-	w, err := order.ParseWall(text)
-	if err == nil {
-		w.Zone = cmp.Or(w.Zone, zone.String())
-		w, err = w.Resolve(time.LoadLocation)
+// switchForm returns the form that moves a number to the side that its record does not name.
+func switchForm(path, authority string, clk clock) *form {
+	to, name := "speakops", "SpeakOps"
+	if authority == to {
+		to, name = "legacy", "legacy"
 	}
+	return &form{Action: path + "/switch?to=" + to, Title: "Switch to " + name, Button: "Review switch", Class: "main", Key: newKey(),
+		Help: "A switch changes routing without a port. It is approved, armed and rolled back like a cutover.",
+		Fields: []field{
+			{Name: "when", Label: "Switch at (" + clk.label(clk.now) + ")", Type: "datetime-local", Hint: "Leave this empty to switch as soon as it is approved."},
+			required("reason", "Reason", ""),
+		}}
+}
+
+// switchNumber plans a switch and continues with the request for its approval.
+func (c *Console) switchNumber(v *visit) error {
+	number := v.r.PathValue("number")
+	in := admin.Switch{Numbers: []string{number}, To: v.value("to"), Reason: v.value("reason")}
+	if when := v.value("when"); when != "" {
+		in.At = when + " " + v.clock.zone.String()
+	}
+	planned, err := v.api.PlanSwitch(v.once(), in)
 	if err != nil {
-		return time.Time{}, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "%s", err)
+		return c.showNumber(v, err)
 	}
-	return w.UTC, nil
+	id := planned.Cutover.Cutover
+	c.redirect(v, batchPath("request")+"?"+url.Values{"cutover": {id}, "back": {cutoverPath(id)}}.Encode())
+	return nil
 }
 
 // override moves or blocks the calls of a number for an hour, or ends that.
 func (c *Console) override(v *visit) error {
-	if err := v.r.ParseForm(); err != nil {
-		return admin.NewProblem(http.StatusBadRequest, "bad_request", "the form did not arrive whole; send it again")
-	}
-	number, to, now := v.r.PathValue("number"), v.r.PostForm.Get("to"), time.Now().UTC()
+	number, to := v.r.PathValue("number"), v.value("to")
 	fields := map[string]string{"override": "", "override_from": "", "override_until": "", "override_reason": "", "override_author": ""}
-	told := "The override has ended."
+	message := "Override ended."
 	if to != "" {
 		// The store chooses the beginning: it refuses one that is sooner than every edge can know it.
-		fields = map[string]string{
-			"override": to, "override_from": "", "override_until": now.Add(time.Hour).Format(time.RFC3339),
-			"override_reason": strings.TrimSpace(v.r.PostForm.Get("reason")),
-		}
-		told = "For an hour: " + brief.Plain(to) + ". It begins within seconds, on every edge at once."
+		fields = map[string]string{"override": to, "override_from": "", "override_until": v.clock.now.UTC().Add(time.Hour).Format(time.RFC3339), "override_reason": v.value("reason")}
+		message = overrideNames[to] + " for one hour. This takes effect on every edge within seconds."
 	}
 	if _, err := v.api.SetNumber(v.ctx(), number, admin.NumberChange{Fields: fields}, 0); err != nil {
 		return err
 	}
-	if v.session != nil {
-		v.session.tell(told)
-	}
-	c.redirect(v, Prefix+"numbers/"+url.PathEscape(number))
-	return nil
+	return c.done(v, message, numberPath(number))
 }

@@ -3,7 +3,6 @@ package console
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
 	"github.com/speakops/sipedge/sipedge/admin/brief"
@@ -24,7 +23,7 @@ func offered(c *admin.Cutover, action string) bool {
 			next[words[1]] = true
 		}
 	}
-	arming := next["lint"] || next["rehearse"] || next["approve"] || next["arm"]
+	arming := next["request"] || next["lint"] || next["rehearse"] || next["approve"] || next["arm"]
 	switch action {
 	case "acknowledge", "approve", "arm":
 		return arming
@@ -36,29 +35,29 @@ func offered(c *admin.Cutover, action string) bool {
 	return next[action]
 }
 
-// nothingTo is the other half of "It has flipped: there is nothing to cancel."
+// nothingTo is the other half of "This cutover has flipped, so there is nothing to cancel."
 var nothingTo = map[string]string{
-	"acknowledge": "no warning has to be accepted", "approve": "there is nothing to approve", "approve a rollback": "there is nothing to approve", "arm": "there is nothing to arm",
+	"acknowledge": "there are no warnings to accept", "approve": "there is nothing to approve", "approve a rollback": "there is nothing to approve", "arm": "there is nothing to arm",
 	"rehearse": "there is nothing to rehearse", "flip": "there is nothing to flip", "move": "there is nothing to move", "cancel": "there is nothing to cancel", "rollback": "there is nothing to roll back",
 }
 
 // notOffered says why an action is none now.
 func notOffered(c *admin.Cutover, action string) string {
 	is := map[string]string{
-		"planned": "It is not armed", "arming": "The edges are deciding whether to arm it", "armed": "It is armed, and has not flipped", "cancelling": "The edges are deciding whether to cancel it",
-		"cancelled": "It was cancelled", "flipped": "It has flipped", "rolled_back": "It was rolled back", "settled": "It is done, and the numbers stay where they are",
+		"planned": "This cutover is not armed", "arming": "This cutover is being armed", "armed": "This cutover is armed and has not flipped", "cancelling": "This cutover is being canceled",
+		"cancelled": "This cutover was canceled", "flipped": "This cutover has flipped", "rolled_back": "This cutover was rolled back", "settled": "This cutover has settled",
 	}[c.Phase]
 	if timeOver(c) {
-		is = "Its time is behind"
+		is = "The time of this cutover has passed"
 	}
 	if action == "approve a rollback" {
 		for _, a := range c.Approvals {
 			if a.Action == "rollback" && a.Void == "" {
-				is = brief.Upper(a.By) + " has agreed to a rollback already"
+				is = a.By + " has already approved a rollback"
 			}
 		}
 	}
-	return is + ": " + nothingTo[action] + "."
+	return is + ", so " + nothingTo[action] + "."
 }
 
 // timeOver says that no flip of a plan can be armed any more.
@@ -72,17 +71,17 @@ func timeOver(c *admin.Cutover) bool {
 func idle(c *admin.Cutover) string {
 	switch {
 	case timeOver(c):
-		return "Its time has passed. Set a new one: cutoverctl reschedule " + c.Cutover + " --at TIME"
+		return "The time of this cutover has passed. Reschedule it from its order."
 	case brief.RollingBack(c):
-		return "Nothing: the rollback takes effect within seconds."
+		return "The rollback takes effect within seconds."
 	case c.Phase == "settled":
-		return "Nothing: it is done."
+		return "This cutover is complete."
 	}
-	return "Nothing: the edges are deciding, which takes seconds."
+	return "Waiting for all edges to confirm. This takes a few seconds."
 }
 
 // instead makes the page of an action that is none now: why, and what can be done.
-func (p *askPage) instead(c *admin.Cutover, o *admin.Order, action string, by admin.Person, now time.Time) {
+func (p *askPage) instead(c *admin.Cutover, o *admin.Order, action string, by admin.Person, clk clock) {
 	p.Lead, p.None = "", notOffered(c, action)
-	p.Idle, p.Acts = idle(c), deeds(c, brief.SidesOf(c, o), by, brief.FlipOf(c), now, brief.ZoneOf(c.Zone))
+	p.Idle, p.Acts = idle(c), deeds(c, brief.SidesOf(c, o), by, clk)
 }

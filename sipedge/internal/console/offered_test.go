@@ -24,16 +24,16 @@ func TestAnActionThatIsNoneNowSaysWhatIs(t *testing.T) {
 		works []string // of the pages
 		says  string   // on the others
 	}{
-		{"planned", []string{"lint c-7", "rehearse c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "It is not armed: there is nothing to "},
-		{"planned", []string{"approve c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "It is not armed: there is nothing to "},
-		{"planned", []string{"plan FILE", "cutovers delete c-7"}, nil, "Its time is behind: there is nothing to "},
-		{"arming", []string{"status c-7"}, nil, "The edges are deciding whether to arm it: there is nothing to "},
-		{"armed", []string{"move c-7 --at 2026-12-18T22:00:00Z", "cancel c-7", "approve c-7 --action rollback"}, []string{"rehearse", "flip", "move", "cancel", "approve?action=rollback"}, "It is armed, and has not flipped: there is nothing to "},
-		{"cancelling", []string{"cancel c-7"}, []string{"cancel"}, "The edges are deciding whether to cancel it: there is nothing to "},
-		{"cancelled", []string{"arm c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "It was cancelled: there is nothing to "},
-		{"flipped", []string{"approve c-7 --action rollback", "rollback c-7"}, []string{"approve?action=rollback", "rollback"}, "It has flipped: there is nothing to "},
-		{"rolled_back", []string{"rehearse c-7", "orders snapback o-7"}, []string{"rehearse", "approve", "arm"}, "It was rolled back: there is nothing to "},
-		{"settled", []string{"plan FILE"}, nil, "It is done, and the numbers stay where they are: there is nothing to "},
+		{"planned", []string{"lint c-7", "rehearse c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "is not armed, so there is nothing to "},
+		{"planned", []string{"approve c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "is not armed, so there is nothing to "},
+		{"planned", []string{"plan FILE", "cutovers delete c-7"}, nil, "has passed, so there is nothing to "},
+		{"arming", []string{"status c-7"}, nil, "is being armed, so there is nothing to "},
+		{"armed", []string{"move c-7 --at 2026-12-18T22:00:00Z", "cancel c-7", "approve c-7 --action rollback"}, []string{"rehearse", "flip", "move", "cancel", "approve?action=rollback"}, "is armed and has not flipped, so there is nothing to "},
+		{"cancelling", []string{"cancel c-7"}, []string{"cancel"}, "is being canceled, so there is nothing to "},
+		{"cancelled", []string{"arm c-7", "cutovers delete c-7"}, []string{"rehearse", "approve", "arm"}, "was canceled, so there is nothing to "},
+		{"flipped", []string{"approve c-7 --action rollback", "rollback c-7"}, []string{"approve?action=rollback", "rollback"}, "has flipped, so there is nothing to "},
+		{"rolled_back", []string{"rehearse c-7", "orders snapback o-7"}, []string{"rehearse", "approve", "arm"}, "was rolled back, so there is nothing to "},
+		{"settled", []string{"plan FILE"}, nil, "has settled, so there is nothing to "},
 	} {
 		d.cutover.Phase, d.cutover.Next = of.phase, nil
 		for _, command := range of.next {
@@ -41,8 +41,8 @@ func TestAnActionThatIsNoneNowSaysWhatIs(t *testing.T) {
 		}
 		for _, page := range pages {
 			code, body, _ := b.get("/console/cutovers/c-7/" + page)
-			form := strings.Contains(body, `<form method="post" action="/console/cutovers/c-7/`) || strings.Contains(body, `name="at"`)
-			if works := slices.Contains(of.works, page); code != 200 || form != works || strings.Contains(body, of.says) == works || strings.Contains(body, "What you can do now") == works {
+			form := strings.Contains(body, `name="digest"`) || strings.Contains(body, `name="at"`)
+			if works := slices.Contains(of.works, page); code != 200 || form != works || strings.Contains(body, of.says) == works || strings.Contains(body, "<h2>Actions</h2>") == works {
 				t.Errorf("%s, next %q: %s has a form: %t, want %t: %.2500s", of.phase, of.next, page, form, works, body)
 			}
 		}
@@ -61,7 +61,7 @@ func TestWhoCanApproveARollback(t *testing.T) {
 		if approved {
 			d.cutover.Approvals = []admin.Approval{{Action: "rollback", By: "bo"}}
 		}
-		if _, body, _ := b.get("/console/cutovers/c-7/rollback"); strings.Contains(body, "role approver") == approved || !strings.Contains(body, "nobody has agreed to it") {
+		if _, body, _ := b.get("/console/cutovers/c-7/rollback"); strings.Contains(body, "approver role") == approved || !strings.Contains(body, "Nobody has agreed to it") {
 			t.Errorf("approved %t: %.2500s", approved, body)
 		}
 	}

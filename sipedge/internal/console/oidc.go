@@ -72,17 +72,14 @@ func (p *provider) discover() (*oidc.Provider, error) {
 	}
 	found, err := oidc.NewProvider(oidc.ClientContext(context.Background(), p.http), p.Issuer) // it fetches keys later on, too
 	if err != nil {
-		return nil, admin.NewProblem(http.StatusBadGateway, "provider_away", "the OpenID provider gives no answer (%s); log in with a token, or see whether admin.oidc.issuer is right", err)
+		return nil, admin.NewProblem(http.StatusBadGateway, "provider_away", "the OpenID provider is not responding (%s); log in with a token, or check admin.oidc.issuer", err)
 	}
 	p.found = found
 	return found, nil
 }
 
 func (p *provider) client(found *oidc.Provider, r *http.Request) *oauth2.Config {
-	back := url.URL{Scheme: "http", Host: r.Host, Path: Prefix + "oidc/back"}
-	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" { // the provider accepts only a registered URI
-		back.Scheme = "https"
-	}
+	back := url.URL{Scheme: schemeOf(r), Host: r.Host, Path: Prefix + "oidc/back"} // the provider accepts only a registered URI
 	scopes := []string{oidc.ScopeOpenID}
 	if p.Issuer == "https://accounts.google.com" { // its guide requires email or profile
 		scopes = append(scopes, "email")
@@ -114,7 +111,7 @@ func (p *provider) back(state string, now time.Time) (attempt, bool) {
 // stateCookie ties a log-in to the browser that began it. The way back begins at another
 // site, so unlike the session it is sent along from there.
 func stateCookie(r *http.Request, value string, age time.Duration) *http.Cookie {
-	return &http.Cookie{Name: cookieName(r) + "state", Value: value, Path: Prefix + "oidc/", MaxAge: int(age / time.Second), HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: r.TLS != nil}
+	return &http.Cookie{Name: cookieName(r) + "state", Value: value, Path: Prefix + "oidc/", MaxAge: int(age / time.Second), HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: schemeOf(r) == "https"}
 }
 
 // toProvider begins a log-in.
@@ -135,17 +132,17 @@ func (c *Console) toProvider(w http.ResponseWriter, r *http.Request) {
 func (c *Console) fromProvider(w http.ResponseWriter, r *http.Request) {
 	pass, next, err := c.whoCame(r)
 	if err != nil {
-		c.Log.Warn("console log-in refused", "source", r.RemoteAddr, "error", err)
+		c.Log.Warn("console login rejected", "source", r.RemoteAddr, "error", err)
 		c.refuseLogin(w, http.StatusForbidden, err)
 		return
 	}
 	http.SetCookie(w, stateCookie(r, "", -time.Second))
 	c.setCookie(w, r, c.people.begin(pass, time.Now()), sessionFor)
-	c.Log.Info("console log-in", "actor", pass.Name, "source", r.RemoteAddr, "issuer", c.provider.Issuer)
+	c.Log.Info("console login", "actor", pass.Name, "source", r.RemoteAddr, "issuer", c.provider.Issuer)
 	// A redirect would still count as coming from the provider, and the browser would keep
 	// the session's cookie to itself. So a page of our own leads on.
 	if err := c.write(w, http.StatusOK, "forward.html", within(next)); err != nil {
-		c.Log.Error("the log-in failed", "error", err)
+		c.Log.Error("console login page failed", "error", err)
 	}
 }
 
@@ -159,14 +156,14 @@ func (c *Console) whoCame(r *http.Request) (pass admin.Pass, next string, err er
 	state := query.Get("state")
 	cookie, err := r.Cookie(stateCookie(r, "", 0).Name)
 	if err != nil || state == "" || cookie.Value != state {
-		return pass, "", errors.New("this log-in was begun in another browser; begin again")
+		return pass, "", errors.New("this login was started in another browser; try again")
 	}
 	a, ok := p.back(state, time.Now())
 	if !ok {
-		return pass, "", errors.New("this log-in took too long; begin again")
+		return pass, "", errors.New("this login has expired; try again")
 	}
 	if word := query.Get("error"); word != "" {
-		return pass, "", fmt.Errorf("the OpenID provider refused: %.200s", cmp.Or(query.Get("error_description"), word))
+		return pass, "", fmt.Errorf("the OpenID provider rejected the login: %.200s", cmp.Or(query.Get("error_description"), word))
 	}
 	found, err := p.discover()
 	if err != nil {
@@ -176,18 +173,18 @@ func (c *Console) whoCame(r *http.Request) (pass admin.Pass, next string, err er
 	defer done()
 	tokens, err := p.client(found, r).Exchange(ctx, query.Get("code"), oauth2.VerifierOption(a.verifier))
 	if err != nil {
-		return pass, "", fmt.Errorf("the OpenID provider did not confirm the log-in: %w", err)
+		return pass, "", fmt.Errorf("the OpenID provider did not confirm the login: %w", err)
 	}
 	raw, _ := tokens.Extra("id_token").(string)
 	id, err := found.Verifier(&oidc.Config{ClientID: p.ClientID}).Verify(ctx, raw)
 	if err != nil {
-		return pass, "", fmt.Errorf("what the OpenID provider says cannot be verified: %w", err)
+		return pass, "", fmt.Errorf("cannot verify the ID token: %w", err)
 	}
 	if id.Nonce != a.nonce {
-		return pass, "", errors.New("what the OpenID provider says belongs to another log-in; begin again")
+		return pass, "", errors.New("the ID token belongs to another login; try again")
 	}
 	if pass, ok = c.API.Subject(id.Subject); !ok {
-		return pass, "", fmt.Errorf("nobody here is %q at %s; whoever configures this edge writes oidc: %q beside your name under admin.tokens", id.Subject, p.name(), id.Subject)
+		return pass, "", fmt.Errorf("subject %q at %s has no access; ask an administrator to add oidc: %q to your entry under admin.tokens", id.Subject, p.name(), id.Subject)
 	}
 	return pass, a.next, nil
 }

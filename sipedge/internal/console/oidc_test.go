@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/http/httputil"
 	"net/url"
 	"regexp"
 	"strings"
@@ -19,6 +20,9 @@ import (
 // id1, and test-user2, whose subject is id2.
 func openProvider(t *testing.T) (issuer string) {
 	t.Helper()
+	before := slog.Default()
+	slog.SetDefault(slog.New(slog.DiscardHandler)) // the provider logs there
+	t.Cleanup(func() { slog.SetDefault(before) })
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -33,9 +37,6 @@ func openProvider(t *testing.T) (issuer string) {
 }
 
 func TestLogInByAnOpenIDProvider(t *testing.T) {
-	before := slog.Default()
-	slog.SetDefault(slog.New(slog.DiscardHandler)) // the provider logs there
-	t.Cleanup(func() { slog.SetDefault(before) })
 	provider := &OIDC{Issuer: openProvider(t), ClientID: "console", ClientSecret: "secret"}
 	open, _, s, _ := served(t, newDesk(), func(o *Options) { o.OIDC = provider })
 	storage.RegisterClients(storage.WebClient("console", "secret", "http://"+s.Addr().String()+"/console/oidc/back"))
@@ -59,7 +60,7 @@ func TestLogInByAnOpenIDProvider(t *testing.T) {
 		t.Errorf("anna comes back: %d %.600s", code, body)
 	}
 	// She is the same person as with her token.
-	if _, body, _ := anna.get("/console/cutovers/c-7"); !strings.Contains(body, "Log anna out") {
+	if _, body, _ := anna.get("/console/cutovers/c-7"); !strings.Contains(body, `<span class="user">anna</span>`) {
 		t.Errorf("anna sees %.600s", body)
 	}
 	// Whom nobody has written down has no role, not even to look.
@@ -85,5 +86,40 @@ func TestAuthorizationRequestBehindProxy(t *testing.T) {
 		if c.RedirectURL != "https://edge.example.net/console/oidc/back" || strings.Join(c.Scopes, " ") != scopes {
 			t.Errorf("%s: %s, scopes %v", issuer, c.RedirectURL, c.Scopes)
 		}
+	}
+}
+
+// Browsers reach the console through a proxy that terminates TLS, and the provider knows only
+// the https redirect URI.
+func TestLogInBehindTLSProxy(t *testing.T) {
+	provider := &OIDC{Issuer: openProvider(t), ClientID: "proxied", ClientSecret: "secret"}
+	open, _, s, _ := served(t, newDesk(), func(o *Options) { o.OIDC = provider })
+	upstream := &http.Transport{}
+	defer upstream.CloseIdleConnections()
+	proxy := httptest.NewTLSServer(&httputil.ReverseProxy{Transport: upstream, Rewrite: func(r *httputil.ProxyRequest) {
+		r.SetURL(&url.URL{Scheme: "http", Host: s.Addr().String()})
+		r.SetXForwarded()
+		r.Out.Host = r.In.Host
+	}})
+	defer proxy.Close()
+	storage.RegisterClients(storage.WebClient("proxied", "secret", proxy.URL+"/console/oidc/back"))
+	b := open()
+	b.at, b.Transport = proxy.URL, proxy.Client().Transport
+
+	_, form, _ := b.get("/console/oidc/")
+	id := regexp.MustCompile(`name="id" value="([^"]+)"`).FindStringSubmatch(form)
+	if id == nil {
+		t.Fatalf("the provider rejected the redirect URI: %.500s", form)
+	}
+	w, err := b.PostForm(provider.Issuer+"/login/username", url.Values{"id": {id[1]}, "username": {"test-user@127.0.0.1"}, "password": {"verysecure"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Body.Close()
+	if cookies := w.Cookies(); len(cookies) != 2 || !cookies[1].Secure {
+		t.Errorf("want a secure session cookie, got %v", cookies)
+	}
+	if _, page, _ := b.post(b.at, "/console/cutovers/c-7/share", nil); !strings.Contains(page, proxy.URL+"/console/look/") {
+		t.Errorf("want an https link in %.3000s", page)
 	}
 }

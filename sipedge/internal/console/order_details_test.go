@@ -30,9 +30,9 @@ func TestAnOrderShowsItsDetails(t *testing.T) {
 	}
 	page := orderPageOf(t, d)
 	for _, want := range []string{
-		`href="https://portal.example/77"`, "telnyx 77", "in process", "sr_1", "78, 79", "Ann Lee ann@example.com", `/orders/o-6"`, `/orders/o-8"`, `/orders/o-9"`,
-		"the &lt;b&gt;PIN", `href="https://files.example/loa"`, `911 address</dt><dd><b class="bad">failed</b> (bo): no such street`, "Messaging</dt><dd>not needed",
-		"911 address failed", "Request to sign: handed over for delivery", `"bad">Date of the port, to ann@example.com: not sent yet (503)`,
+		`href="https://portal.example/77"`, "telnyx 77", "In process", "sr_1", "78, 79", "Ann Lee</b><br>ann@example.com", `/orders/o-6"`, `/orders/o-8"`, `/orders/o-9"`,
+		"the &lt;b&gt;PIN", `href="https://files.example/loa"`, `E911 address</dt><dd><b class="tag bad">Failed</b><small>no such street`, `Messaging</dt><dd><b class="tag ">Not needed`,
+		"911 address failed", "“Signature request” sent", `"bad">“Port date” is waiting to be sent to ann@example.com: 503`,
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %s", want)
@@ -45,7 +45,7 @@ func TestAnOrderShowsItsDetails(t *testing.T) {
 
 func TestAnOrderWithoutDetailsHasNoEmptyCards(t *testing.T) {
 	page := orderPageOf(t, newDesk())
-	for heading, want := range map[string]bool{"The order": true, "Services": false, "Documents": false, "Comments": false, "Messages to the customer": false} {
+	for heading, want := range map[string]bool{"Details": true, "Services": false, "Documents": false, "Needs attention": false} {
 		if strings.Contains(page, "<h2>"+heading) != want {
 			t.Errorf("%s: shown is %v", heading, !want)
 		}

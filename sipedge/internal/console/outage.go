@@ -16,7 +16,7 @@ const outageWithin = time.Second
 // and keep it up to date, have none; nor have people who are not logged in.
 func (c *Console) outage(v *visit, page any) [][]bit {
 	switch page.(type) {
-	case *tonightPage, *cutoverPage, *admin.Problem:
+	case *boardPage, *cutoverPage, *admin.Problem:
 		return nil
 	}
 	if v.api == nil {
@@ -33,7 +33,7 @@ func (c *Console) outage(v *visit, page any) [][]bit {
 func darkSides(edges []admin.FleetEdge) (all [][]bit) {
 	for _, s := range []side{{Word: "speakops", Name: "SpeakOps"}, {Word: "legacy", Name: "The legacy side"}} {
 		if why := brief.DarkOf(edges, s.Word); why != "" {
-			all = append(all, []bit{brief.Strong("name", "%s is dark:", s.Name), brief.Say(" %s. No call gets through there now.", why)})
+			all = append(all, []bit{brief.Strong("name", "%s is down:", s.Name), brief.Say(" %s. Calls to it are failing.", why)})
 		}
 	}
 	return all
@@ -55,7 +55,7 @@ func darkGateways(edges []wholeEdge) (all []bit) {
 		}
 	}
 	for _, name := range names {
-		all = append(all, brief.Strong("bad", "Gateway %s is dark", name), brief.Say(" at %s. ", strings.Join(at[name], ", ")))
+		all = append(all, brief.Strong("bad", "Gateway %s is down", name), brief.Say(" on %s. ", strings.Join(at[name], ", ")))
 	}
 	return all
 }

@@ -6,8 +6,10 @@ import (
 )
 
 // patient gives an answer the time that the slowest change takes.
-func (c *Console) patient(v *visit) {
-	_ = http.NewResponseController(v.w).SetWriteDeadline(time.Now().Add(actWithin + streamWrite)) // a recorder of a test has none
+func (c *Console) patient(v *visit) { extendDeadline(v, actWithin) }
+
+func extendDeadline(v *visit, d time.Duration) {
+	_ = http.NewResponseController(v.w).SetWriteDeadline(time.Now().Add(d + streamWrite)) // a recorder of a test has none
 }
 
 func (c *Console) redirect(v *visit, to string) { http.Redirect(v.w, v.r, to, http.StatusSeeOther) }
@@ -24,17 +26,17 @@ func (c *Console) cutover(v *visit) error {
 	if n.Facts.IsZero() {
 		return n.Err
 	}
-	p := tell(n, v.by)
+	p := tell(n, v.by, v.clock.zone)
 	if p.Writes {
 		if l := c.links.get(v.ctx(), ""); l != nil {
 			for _, one := range l.Links {
 				if one.Cutover == id {
-					p.Links = append(p.Links, one)
+					p.Links = append(p.Links, linkRow{one.ID, one.By, v.clock.at(one.Until.Truncate(time.Minute))})
 				}
 			}
 		}
 	}
-	return c.render(v, http.StatusOK, "cutover.html", frame{Title: p.Who, Nav: "tonight", Live: cutoverPath(id) + "/live", Page: p})
+	return c.render(v, http.StatusOK, "cutover.html", frame{Title: p.Who, Nav: "today", Live: cutoverPath(id) + "/live", Page: p})
 }
 
 func (c *Console) cutoverLive(v *visit) error {
@@ -44,7 +46,7 @@ func (c *Console) cutoverLive(v *visit) error {
 		if n.Facts.IsZero() {
 			return nil
 		}
-		return tell(n, v.by)
+		return tell(n, v.by, v.clock.zone)
 	}))
 }
 

@@ -177,10 +177,19 @@ func (c *Console) sessionOf(r *http.Request) (*session, admin.Person) {
 	return s, pass.Person
 }
 
+// schemeOf returns the scheme that the browser used, which a proxy that terminates TLS reports.
+func schemeOf(r *http.Request) string {
+	first, _, _ := strings.Cut(r.Header.Get("X-Forwarded-Proto"), ",") // each proxy of a chain appends its own
+	if r.TLS != nil || strings.EqualFold(strings.TrimSpace(first), "https") {
+		return "https"
+	}
+	return "http"
+}
+
 func (c *Console) setCookie(w http.ResponseWriter, r *http.Request, value string, age time.Duration) {
 	http.SetCookie(w, &http.Cookie{
 		Name: cookieName(r), Value: value, Path: Prefix, MaxAge: int(age / time.Second),
-		HttpOnly: true, SameSite: http.SameSiteStrictMode, Secure: r.TLS != nil,
+		HttpOnly: true, SameSite: http.SameSiteStrictMode, Secure: schemeOf(r) == "https",
 	})
 }
 
@@ -207,7 +216,7 @@ func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) {
 func (c *Console) loginForm(w http.ResponseWriter, code int, p loginPage) {
 	p.Edge, p.Provider = c.Edge, c.provider.name()
 	if err := c.write(w, code, "login.html", p); err != nil {
-		c.Log.Error("the log-in failed", "error", err)
+		c.Log.Error("console login page failed", "error", err)
 	}
 }
 
@@ -219,19 +228,19 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request) {
 	var ok bool
 	page := loginPage{Next: r.PostFormValue("next")}
 	if code := r.PostFormValue("code"); code != "" {
-		page.Wrong = "This link has been used, or is older than an hour. Log in with your token."
+		page.Wrong = "This link has already been used or has expired. Log in with your token."
 		pass, ok = c.people.redeem(code, now)
 	} else {
-		page.Wrong = "This token is not known here. It is the line that `sipedge token` printed, and begins with sipedge_."
+		page.Wrong = "This token is not valid on this edge. Tokens start with sipedge_."
 		pass, ok = c.API.Accept(r.PostFormValue("token"))
 	}
 	if !ok {
-		c.Log.Warn("console log-in refused", "source", r.RemoteAddr)
+		c.Log.Warn("console login rejected", "source", r.RemoteAddr)
 		c.loginForm(w, http.StatusForbidden, page)
 		return
 	}
 	c.setCookie(w, r, c.people.begin(pass, now), sessionFor)
-	c.Log.Info("console log-in", "actor", pass.Name, "source", r.RemoteAddr)
+	c.Log.Info("console login", "actor", pass.Name, "source", r.RemoteAddr)
 	http.Redirect(w, r, within(page.Next), http.StatusSeeOther)
 }
 

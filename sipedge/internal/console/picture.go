@@ -73,7 +73,8 @@ func frameOf(flip, now time.Time) (from, to time.Time) {
 
 // draw makes the picture. sides are the old one and the new one, held until the flip and
 // from it on.
-func draw(calls *admin.CutoverCalls, edges []string, sides [2]side, flip, now time.Time, zone *time.Location) picture {
+func draw(calls *admin.CutoverCalls, edges []string, sides [2]side, flip time.Time, clk clock) picture {
+	now := clk.now
 	from, to := frameOf(flip, now)
 	wide := to.Sub(from)
 	x := func(t time.Time) float64 { return float64(t.Sub(from)) / float64(wide) }
@@ -82,7 +83,7 @@ func draw(calls *admin.CutoverCalls, edges []string, sides [2]side, flip, now ti
 	p := picture{Now: percent(x(now))}
 	inside := !flip.IsZero() && flip.After(from) && flip.Before(to)
 	if inside {
-		p.Flip, p.Label = percent(x(flip)), exactText(flip, zone)
+		p.Flip, p.Label = percent(x(flip)), exactText(flip, clk)
 	}
 	row := map[[2]string]int{}
 	y := topHigh
@@ -120,16 +121,16 @@ func draw(calls *admin.CutoverCalls, edges []string, sides [2]side, flip, now ti
 		if !ok || n.At.Before(from) || n.At.After(to) || len(p.Marks) == 100 {
 			continue
 		}
-		p.Marks = append(p.Marks, mark{percent(x(n.At)), fmt.Sprint(at), n.What, notableText(&n, zone), callPath(n.Edge, n.Call)})
+		p.Marks = append(p.Marks, mark{percent(x(n.At)), fmt.Sprint(at), n.What, notableText(&n, clk), callPath(n.Edge, n.Call)})
 	}
-	p.Ticks = ticks(from, to, flip, inside, zone, func(t time.Time) string { return percent(x(t)) })
+	p.Ticks = ticks(from, to, flip, inside, clk, func(t time.Time) string { return percent(x(t)) })
 	total := 0
 	for _, s := range calls.Seconds {
 		if !s.At.Before(from) {
 			total += s.Calls
 		}
 	}
-	p.Says = fmt.Sprintf("%s by side and edge, from %s to %s", brief.Counted(total, "call"), brief.ClockText(from, zone), brief.ClockText(to, zone))
+	p.Says = fmt.Sprintf("%s by side and edge, from %s to %s", brief.Counted(total, "call"), clk.at(from), clk.at(to))
 	return p
 }
 
@@ -186,7 +187,7 @@ func gather(seconds []admin.CallSecond, row map[[2]string]int, from, to time.Tim
 }
 
 // ticks are at most eight round times, counted from the flip where it is in the picture.
-func ticks(from, to, flip time.Time, inside bool, zone *time.Location, x func(time.Time) string) (all []tick) {
+func ticks(from, to, flip time.Time, inside bool, clk clock, x func(time.Time) string) (all []tick) {
 	step := time.Hour
 	for _, s := range []time.Duration{10, 30, 60, 120, 300, 600, 1800} {
 		if to.Sub(from)/(s*time.Second) < 8 {
@@ -203,7 +204,7 @@ func ticks(from, to, flip time.Time, inside bool, zone *time.Location, x func(ti
 		if t.Before(from.Add(edge)) || inside && t.Equal(flip) {
 			continue // the flip has a line and its time
 		}
-		text := t.In(zone).Format("15:04")
+		text := t.In(clk.zone).Format("3:04")
 		if inside {
 			text = brief.Signed(t.Sub(flip))
 		}

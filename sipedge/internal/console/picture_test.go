@@ -20,12 +20,12 @@ func TestHeldAndRescuedCallsAreMarked(t *testing.T) {
 		{Call: "bbbbbb", Edge: "edge-2", At: n.Read.Add(-time.Second), Side: "legacy", What: "rescued"},
 	}
 	var page strings.Builder
-	if err := c.pages.ExecuteTemplate(&page, "cutover-top", tell(n, admin.Person{})); err != nil {
+	if err := c.pages.ExecuteTemplate(&page, "cutover-top", tell(n, admin.Person{}, chicago)); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		`/calls/aaaaaa\?edge=edge-1"><title>10:00:00 [^<]*held until[^<]*</title><circle class="mark held"`,
-		`/calls/bbbbbb\?edge=edge-2"><title>10:00:59 [^<]*by an exception</title><circle class="mark rescued"`,
+		`/calls/aaaaaa\?edge=edge-1"><title>10:00 AM CST[^<]*held until[^<]*</title><circle class="mark held"`,
+		`/calls/bbbbbb\?edge=edge-2"><title>10:00:59 AM CST[^<]*by the other side</title><circle class="mark rescued"`,
 	} {
 		if !regexp.MustCompile(want).MatchString(page.String()) {
 			t.Errorf("no %s in\n%s", want, &page)

@@ -35,16 +35,16 @@ func rehearsalOf(v *visit, id string, x *admin.Cutover) *rehearsalCard {
 // tellRehearsal makes the card; holds says that the rehearsal is of the plan as it is.
 func tellRehearsal(r *admin.Rehearsal, holds bool, now time.Time) *rehearsalCard {
 	c := &rehearsalCard{Wrong: r.Failures}
-	ago := brief.SpanText(now.Sub(r.At)) + " ago, by " + r.By
+	ago := brief.SpanText(now.Sub(r.At)) + " ago (run by " + r.By + ")"
 	switch {
 	case !r.Passed:
-		c.Verdict = brief.Strong("bad", "It failed %s.", ago)
+		c.Verdict = brief.Strong("bad", "Failed %s.", ago)
 	case !holds:
-		c.Verdict = brief.Strong("warn", "It passed %s, and does not count any more: it is too old, or the plan was edited.", ago)
+		c.Verdict = brief.Strong("warn", "Passed %s, but is no longer valid: it has expired, or the plan has changed.", ago)
 	case r.Untested != "":
-		c.Verdict = brief.Strong("warn", "It passed %s, but %s.", ago, r.Untested)
+		c.Verdict = brief.Strong("warn", "Passed %s, but %s.", ago, r.Untested)
 	default:
-		c.Verdict = brief.Strong("good", "It passed %s.", ago)
+		c.Verdict = brief.Strong("good", "Passed %s.", ago)
 	}
 	for _, e := range r.Edges {
 		row := rehearsedEdge{Name: brief.NameOf(e.Edge), Right: e.Right, Wrong: e.Wrong, Silent: strings.Join(e.Probes, ", ")}

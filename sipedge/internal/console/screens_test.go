@@ -26,7 +26,7 @@ func busyNight(calls int) *night {
 func (c *Console) show(tb testing.TB, n *night, screens int) {
 	n.shown()
 	for range screens {
-		page := tell(n, admin.Person{Name: "ops-anna", Role: admin.Operator})
+		page := tell(n, admin.Person{Name: "ops-anna", Role: admin.Operator}, chicago)
 		for _, p := range cutoverParts {
 			if _, err := c.piece(p, page); err != nil {
 				tb.Fatal(err)
@@ -62,15 +62,15 @@ func TestWhatIsSharedIsNobodysOwn(t *testing.T) {
 		return text
 	}
 	acts, top := cutoverParts[1], cutoverParts[0]
-	viewer, operator := tell(n, admin.Person{Role: admin.Viewer}), tell(n, admin.Person{Role: admin.Operator})
-	if text := piece(viewer, acts); !strings.Contains(text, "needs the role operator") {
+	viewer, operator := tell(n, admin.Person{Role: admin.Viewer}, chicago), tell(n, admin.Person{Role: admin.Operator}, chicago)
+	if text := piece(viewer, acts); !strings.Contains(text, "Requires the operator role") {
 		t.Errorf("a viewer gets %s", text)
 	}
-	if text := piece(operator, acts); strings.Contains(text, "needs the role") {
+	if text := piece(operator, acts); strings.Contains(text, "Requires the") {
 		t.Errorf("an operator gets %s", text)
 	}
 	for range 2 {
-		if text := piece(n.linked(), top); strings.Contains(text, "/console/calls/") {
+		if text := piece(n.linked(chicago), top); strings.Contains(text, "/console/calls/") {
 			t.Error("a link leads to calls")
 		}
 		if text := piece(operator, top); !strings.Contains(text, "/console/calls/") {

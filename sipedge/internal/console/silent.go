@@ -18,11 +18,11 @@ const awayAfter = 10 * time.Second
 func away(e *admin.FleetEdge, now time.Time) string {
 	switch {
 	case e.Heartbeat == nil:
-		return brief.NameOf(e.Edge) + " was never heard of"
+		return brief.NameOf(e.Edge) + " has never sent a heartbeat"
 	case now.Sub(*e.Heartbeat) < awayAfter:
 		return ""
 	}
-	return brief.NameOf(e.Edge) + " is silent since " + brief.Dayed(e.Heartbeat.Truncate(time.Second), now, time.UTC) + " UTC, for " + brief.SpanText(now.Sub(*e.Heartbeat))
+	return brief.NameOf(e.Edge) + " has not responded for " + brief.SpanText(now.Sub(*e.Heartbeat))
 }
 
 // silence says of an edge that tells nothing of itself where it should be, and what to do.
@@ -33,12 +33,12 @@ func silence(e *admin.FleetEdge, err error, now time.Time) string {
 		where = " Its admin API listens on " + e.Admin + "."
 	}
 	if since := away(e, now); since != "" {
-		return since + "." + where + " See on its machine whether sipedge runs and reaches Redis, and start it: until then nothing can be armed, cancelled or rolled back. " +
-			fmt.Sprintf("Only when it is stopped for good: cutoverctl edges declare-off %s --reason \"its host is gone\"", brief.NameOf(e.Edge))
+		return since + "." + where + " Check that sipedge is running there and can reach Redis. Until then, cutovers cannot be armed, canceled or rolled back. " +
+			fmt.Sprintf("If it is permanently gone: cutoverctl edges declare-off %s --reason \"its host is gone\"", brief.NameOf(e.Edge))
 	}
 	var gone *client.Unreachable
 	if errors.As(err, &gone) {
-		return brief.NameOf(e.Edge) + " is heard, and does not tell of itself: " + reason(gone.Err) + "." + where
+		return brief.NameOf(e.Edge) + " is sending heartbeats but did not return its status: " + reason(gone.Err) + "." + where
 	}
 	return err.Error()
 }

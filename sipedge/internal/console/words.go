@@ -1,9 +1,12 @@
 package console
 
 import (
+	"fmt"
+	"hash/crc32"
 	"html/template"
 	"net/url"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -19,28 +22,33 @@ type (
 
 // words are the functions of the templates.
 var words = template.FuncMap{
-	"plain": brief.Plain, "upper": brief.Upper, "finding": func(f admin.Finding) string { return brief.FindingText(&f) },
+	"plain": brief.Plain, "upper": brief.Upper, "phone": brief.Phone, "thousands": brief.Thousands, "asset": assetPath,
 	"sides": func() map[string]string {
-		return map[string]string{"legacy": "legacy", "speakops": "SpeakOps", "none": "refused by the edge"}
+		return map[string]string{"legacy": "Legacy", "speakops": "SpeakOps", "none": "Rejected by the edge"}
 	}, "count": brief.Counted, "role": func(r admin.Role) string { return r.String() },
-	"split": func(from string) [2]string {
-		carrier, number, _ := strings.Cut(from, ":")
-		return [2]string{carrier, number}
-	},
-	"short": func(edge string) string { name, _, _ := strings.Cut(edge, "~"); return name },
 }
 
-// exactText is one with its milliseconds, where it has some.
-func exactText(t time.Time, zone *time.Location) string {
-	return strings.TrimSuffix(t.In(zone).Format("15:04:05.000"), ".000")
+// assetPath returns the URL of a static file. It changes with the file, so that an upgrade
+// replaces cached copies.
+func assetPath(name string) string { return Prefix + "static/" + name + "?v=" + assetVersion() }
+
+var assetVersion = sync.OnceValue(func() string {
+	css, _ := files.ReadFile("static/console.css") // both are embedded
+	js, _ := files.ReadFile("static/console.js")
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(append(css, js...)))
+})
+
+// exactText returns a time of day with its milliseconds, if it has any.
+func exactText(t time.Time, clk clock) string {
+	return strings.Replace(t.In(clk.zone).Format("3:04:05.000 PM "), ".000", "", 1) + clk.label(t)
 }
 
-func notableText(n *admin.NotableCall, zone *time.Location) string {
+func notableText(n *admin.NotableCall, clk clock) string {
 	what := map[string]string{
-		"failed": "failed", "refused": "refused by the edge", "held": "held until the edge was sure of the time",
-		"rescued": "carried by an exception", "one_way": "one end was not heard",
+		"failed": "failed", "refused": "rejected by the edge", "held": "held until the edge was certain of the time",
+		"rescued": "rescued by the other side", "one_way": "one-way audio",
 	}[n.What]
-	text := brief.ClockText(n.At, zone) + "  " + brief.Phone(n.PublicNumber) + ": " + what
+	text := clk.at(n.At) + ", " + brief.Phone(n.PublicNumber) + ": " + what
 	switch {
 	case n.Because != "":
 		text += ": " + brief.Because(n.Because)

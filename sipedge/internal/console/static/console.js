@@ -47,12 +47,12 @@ function count() {
     if (at.textContent !== text) at.textContent = text;
   }
   const stale = document.getElementById("stale"), age = Math.floor((Date.now() - news) / 1000);
-  const old = document.getElementById("age"), text = `Data ${inWords(Date.now() - news).replace(" ago", " old")}, from `;
+  const old = document.getElementById("age"), text = `Updated ${inWords(Date.now() - news)}`;
   if (old && old.textContent !== text) old.textContent = text;
   if (!stale || !main.dataset.live) return;
   document.body.classList.toggle("old", age >= 5);
   if (stale.hidden !== age < 5) stale.hidden = age < 5;
-  if (age >= 5) stale.textContent = `No news from this edge for ${age} s. What you see is that old. If it stays so, open the console of another edge.`;
+  if (age >= 5) stale.textContent = `No updates from this edge for ${age} s, so this page may be out of date. If this continues, use another edge's console.`;
 }
 
 // What has come since the last frame, by part. A page that nobody sees draws nothing.
@@ -96,9 +96,44 @@ async function again() {
 }
 
 for (const form of document.querySelectorAll("form[data-submit]")) form.requestSubmit();
-for (const form of document.querySelectorAll("form[data-once]")) form.addEventListener("submit", () => {
-  const button = form.querySelector("button");
-  setTimeout(() => { button.disabled = true; button.textContent = form.dataset.once || "Asking every edge…"; });
+addEventListener("submit", ({ target, submitter }) => {
+  if (!("once" in target.dataset) || !submitter) return;
+  const label = submitter.textContent;
+  setTimeout(() => { submitter.disabled = true; submitter.textContent = target.dataset.once || "Working…"; });
+  addEventListener("pageshow", () => { submitter.disabled = false; submitter.textContent = label; }, { once: true }); // after Back
+});
+
+// Times are shown in the browser's time zone until the viewer picks another.
+const zoneSet = () => /(^|; )sipedge_zone=/.test(document.cookie);
+if (!zoneSet()) {
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  document.cookie = `sipedge_zone=${zone}; path=/console/; max-age=31536000; samesite=lax`;
+  if (zoneSet() && document.body.dataset.zone && document.body.dataset.zone !== zone) location.reload();
+}
+
+// The bar below the queue counts the selected rows and offers the actions that apply to them.
+const queue = document.querySelector("form.queue:has(.bulk)");
+function showSelection({ target }) {
+  const all = queue.querySelector("[data-all]"), boxes = [...queue.querySelectorAll("[data-actions]")];
+  if (target === all) for (const box of boxes) box.checked = all.checked;
+  const selected = boxes.filter((box) => box.checked), numbers = selected.reduce((sum, box) => sum + Number(box.dataset.count), 0);
+  all.checked = selected.length === boxes.length;
+  all.indeterminate = selected.length > 0 && !all.checked;
+  queue.querySelector(".bulk [role=status]").textContent = `${selected.length} selected · ${numbers.toLocaleString("en-US")} number${numbers === 1 ? "" : "s"}`;
+  for (const button of queue.querySelectorAll("[data-action]")) button.hidden = !selected.some((box) => box.dataset.actions.split(" ").includes(button.dataset.action));
+}
+if (queue) {
+  queue.addEventListener("change", showSelection);
+  addEventListener("pageshow", showSelection);
+}
+
+// A menu closes on Escape and on a click outside it.
+addEventListener("click", (e) => { for (const menu of document.querySelectorAll(".menu[open]")) menu.open = menu.contains(e.target); });
+addEventListener("keydown", (e) => {
+  const menu = e.key === "Escape" && document.querySelector(".menu[open]");
+  if (!menu) return;
+  menu.open = false;
+  menu.querySelector("summary").focus();
 });
 
 // A page that is blocked is asked for again until something else stands there.
