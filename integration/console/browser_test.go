@@ -93,7 +93,7 @@ func startDemo(t *testing.T, edges int, ahead time.Duration, more ...string) *de
 	for _, one := range regexp.MustCompile(`token: (\S+) } # (\S+)`).FindAllStringSubmatch(string(settings), -1) {
 		d.tokens[one[2]] = one[1]
 	}
-	d.prints(t, `armed +(each of|the edge)`)
+	d.prints(t, `armed +(all \d+ edges|the edge) will flip`)
 	return d
 }
 
@@ -130,6 +130,7 @@ func (p *process) start(t *testing.T) context.Context {
 	}
 	options := []chromedp.ExecAllocatorOption{
 		chromedp.ExecPath("chromium"), chromedp.Headless, chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
+		chromedp.StartTimeout(patience),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true),
 	}
 	if os.Getuid() == 0 {
@@ -158,6 +159,8 @@ type browser struct {
 	t   *testing.T
 	ctx context.Context
 	at  string
+
+	clicks int // by press, click, tick and fill
 
 	mu   sync.Mutex
 	said []string // by its console: errors, and what the policy of a page has stopped
@@ -245,9 +248,27 @@ func (b *browser) login(token string) {
 // page. Otherwise the next step could find its words on the page that is being left.
 func (b *browser) press(text string) {
 	b.t.Helper()
-	script := fmt.Sprintf(`(() => { const e = [...document.querySelectorAll("main button, main a")].find(e => e.textContent.trim().startsWith(%q)); if (e) { window.pressed = true; e.click() } return !!e })()`, text)
-	b.until("there is "+text, script)
-	b.until(text+" leads to a page", `!window.pressed && document.readyState === "complete"`)
+	b.follow(text, fmt.Sprintf(`[...document.querySelectorAll("main button, main a")].find(e => e.textContent.trim().startsWith(%q))`, text))
+}
+
+// click is like press for the first element that matches a selector.
+func (b *browser) click(selector string) {
+	b.t.Helper()
+	b.follow(selector, fmt.Sprintf(`document.querySelector(%q)`, selector))
+}
+
+func (b *browser) follow(what, element string) {
+	b.t.Helper()
+	b.clicks++
+	b.until("there is "+what, `(() => { const e = `+element+`; if (e) { window.pressed = true; e.click() } return !!e })()`)
+	b.until(what+" leads to a page", `!window.pressed && document.readyState === "complete"`)
+}
+
+// tick clicks a checkbox.
+func (b *browser) tick(selector string) {
+	b.t.Helper()
+	b.clicks++
+	b.until("there is "+selector, fmt.Sprintf(`!document.querySelector(%q).click()`, selector))
 }
 
 // shows waits until the page has a text.
@@ -272,20 +293,26 @@ func (b *browser) until(what, script string) {
 
 var shotsIn = flag.String("shots", "", "a folder for pictures of every page")
 
-// shots writes how the page looks at three widths, where -shots says so.
+// shots writes how the page looks in light and dark at several widths, where -shots says so.
 func (b *browser) shots(name string) {
 	b.t.Helper()
 	if *shotsIn == "" {
 		return
 	}
+	evaluate[bool](b, neverGrey)
 	defer b.do(chromedp.EmulateViewport(evaluate[int64](b, "innerWidth"), 900))
-	for _, wide := range []int64{380, 800, 1400} {
+	for _, shot := range []struct {
+		scheme string
+		wide   int64
+	}{{"dark", 1400}, {"dark", 380}, {"light", 380}, {"light", 800}, {"light", 1400}} {
+		wide := shot.wide
+		b.scheme(shot.scheme)
 		b.do(chromedp.EmulateViewport(wide, 900))
 		png, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))
 		if err != nil {
 			b.t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(*shotsIn, fmt.Sprintf("%s-%d.png", name, wide)), png, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(*shotsIn, fmt.Sprintf("%s-%s-%d.png", name, shot.scheme, wide)), png, 0o600); err != nil {
 			b.t.Fatal(err)
 		}
 	}

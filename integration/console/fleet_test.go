@@ -71,7 +71,7 @@ func startFleet(t *testing.T) *fleet {
 	f.anna, f.bo = d.open(t, 1400), second.open(t, 380)
 	for who, b := range map[string]*browser{"ops-anna": f.anna, "ops-bo": f.bo} {
 		b.login(d.tokens[who])
-		b.shows("Nothing changes hands tonight.")
+		b.shows("No cutovers today.")
 	}
 	lab.Until(t, patience, "both edges to be members", func() bool {
 		all, err := f.api.Edges(t.Context())
@@ -90,6 +90,7 @@ func (f *fleet) must(_ any, err error) {
 // fill sets a field of a form, and unfolds the form. A checkbox is ticked.
 func (b *browser) fill(selector, value string) {
 	b.t.Helper()
+	b.clicks++
 	b.until("there is "+selector, fmt.Sprintf(`(() => { const e = document.querySelector(%q); e.closest("details")?.setAttribute("open", ""); e.value = %q; return e.checked = true })()`, "main "+selector, value))
 }
 
@@ -97,13 +98,13 @@ func (f *fleet) approveAnEditedPlanAndArm() {
 	anna, bo := f.anna, f.bo
 	f.must(f.api.Plan(f.t.Context(), admin.PlanFile{Text: f.plan}))
 	anna.goTo(cutoverPage)
-	anna.shows("Nothing will flip yet.")
+	anna.shows("Not armed yet.")
 	anna.judge("cutover-planned")
-	anna.press("Go on all the same")
+	anna.press("Accept warnings")
 	anna.fill("[name=reason]", "a laboratory")
 	anna.judge("acknowledge")
-	anna.press("I take them upon myself")
-	anna.shows("The warnings are yours now.")
+	anna.press("Accept warnings")
+	anna.shows("Warnings accepted.")
 	f.must(f.api.Rehearse(f.t.Context(), "c-demo"))
 	bo.goTo(cutoverPage + "/approve")
 	bo.press("Approve")
@@ -111,9 +112,10 @@ func (f *fleet) approveAnEditedPlanAndArm() {
 
 	f.must(f.api.Plan(f.t.Context(), admin.PlanFile{Text: strings.Replace(f.plan, "within: 4h", "within: 5h", 1)}))
 	anna.goTo(cutoverPage + "/rehearse")
-	anna.shows("does not count any more")
+	anna.shows("is no longer valid")
 	anna.judge("rehearse")
-	anna.press("Rehearse")
+	anna.goTo(cutoverPage)
+	anna.press("Rehearse") // one click
 	anna.shows("The rehearsal passed")
 	bo.goTo(cutoverPage + "/approve")
 	bo.shows("Changed since ops-bo approved it")
@@ -125,7 +127,7 @@ func (f *fleet) approveAnEditedPlanAndArm() {
 	anna.shows("Arm 10 numbers")
 	anna.judge("arm")
 	anna.press("Arm 10 numbers")
-	anna.shows("Safe to go.")
+	anna.shows("Ready to flip.")
 }
 
 // formTime is how a browser sends a day and a time.
@@ -135,18 +137,18 @@ func (f *fleet) move() {
 	to := time.Now().UTC().Add(time.Hour).Truncate(time.Minute)
 	f.anna.press("Move…")
 	f.anna.fill("[type=datetime-local]", to.Format(formTime))
-	f.anna.press("See what that changes")
+	f.anna.press("Preview")
 	f.anna.press("Move the flip of 10 numbers")
 	f.anna.until("the countdown has the new time", fmt.Sprintf(`document.querySelector(".countdown").dataset.flip === "%d"`, to.UnixMilli()))
-	f.anna.until("Bo is not said to have approved the new time", `!document.querySelector("#agreed").innerText.includes("to this:")`)
+	f.anna.until("Bo is not said to have approved the new time", `!document.querySelector("#agreed").innerText.includes("approved moving")`)
 }
 
 func (f *fleet) askAboutAnotherTime() {
 	f.anna.goTo("/console/numbers/+12025550160")
 	f.anna.shows("Calls go to northern")
 	f.anna.fill("[name=at]", time.Now().UTC().Add(2*time.Hour).Format(formTime))
-	f.anna.press("Ask")
-	f.anna.shows("a call would go to SpeakOps")
+	f.anna.press("Check routing")
+	f.anna.shows(", calls go to SpeakOps")
 }
 
 func (f *fleet) override() {
@@ -154,14 +156,14 @@ func (f *fleet) override() {
 	const page = "/console/numbers/+12025550161"
 	b.goTo(page)
 	b.fill(`form:not([action]) [name=to]`, "block")
-	b.fill("[name=reason]", "fraud")
-	b.press("Override for an hour")
-	b.shows("For an hour: block.")
+	b.fill("form:not([action]) [name=reason]", "fraud")
+	b.press("Override for one hour")
+	b.shows("Blocked for one hour.")
 	b.reloadsUntil(page, "by ops-anna: fraud")
-	b.reloadsUntil(page, "are refused: ") // now, or from an instant that is seconds away
-	b.press("End the override")
-	b.shows("The override has ended.")
-	b.reloadsUntil(page, "Override for an hour…")
+	b.reloadsUntil(page, "are rejected: ") // now, or from an instant that is seconds away
+	b.press("End override")
+	b.shows("Override ended.")
+	b.reloadsUntil(page, "Override for one hour")
 }
 
 // call sends an INVITE to the second edge from an address of this host.
@@ -181,7 +183,7 @@ func (f *fleet) followCallsOfTheOtherEdge() {
 	})
 	b.goTo("/console/calls")
 	b.fill("[name=number]", "+1 202 555 0163") // as the console writes numbers
-	b.press("Show")
+	b.press("Filter")
 	b.until("the filter is set", `document.querySelector("main").dataset.live.includes("0163")`)
 	for _, number := range []string{"+12025550162", "+12025550163"} {
 		caller, id := f.call("127.0.0.1", number)
@@ -204,7 +206,7 @@ func (f *fleet) followCallsOfTheOtherEdge() {
 		f.t.Errorf("no pcapng of this call: %.300q", file)
 	}
 	b.goTo(cutoverPage)
-	b.shows("To look at")
+	b.shows("Calls to review")
 	b.judge("cutover-failed-calls")
 }
 
@@ -237,14 +239,16 @@ func (f *fleet) importAnOrder() {
 		Numbers: []carriersim.Number{{Number: "+12025550170", Status: "Pending"}}})
 	b := f.anna
 	b.goTo("/console/orders")
+	b.press("Import from carrier")
+	b.shots("import-form")
 	for name, value := range map[string]string{"carrier": "telnyx", "number": "f1486bae", "order": "o-acme", "add": "true"} {
 		b.fill("[name="+name+"]", value)
 	}
-	b.press("Show it")
-	b.shows("Nothing is kept yet.")
+	b.press("Preview")
+	b.shows("nothing is saved yet")
 	b.judge("import")
-	b.press("Take it over")
-	b.shows("Taken over.")
+	b.press("Import order")
+	b.shows("Order imported.")
 	f.must(f.api.AddOrderDetails(f.t.Context(), "o-acme", order.Details{
 		Contact:   &order.Contact{Name: "Ann Lee", Address: "ann@example.com"},
 		Comments:  []order.Comment{{Text: "The port desk wants a newer bill."}},
@@ -278,9 +282,9 @@ func (f *fleet) answerPortOuts() {
 			f.t.Fatalf("%s: %+v, %v; want %s", action, o.PortOut, err, want)
 		}
 	}
-	answer(f.anna, "o-stay", "refuse", "Keep the numbers", "refused")
-	answer(f.anna, "o-go", "release", "Let the numbers go", "proposed")
-	answer(f.bo, "o-go", "release", "Let the numbers go", "released")
+	answer(f.anna, "o-stay", "refuse", "Reject port-out", "refused")
+	answer(f.anna, "o-go", "release", "Release numbers", "proposed")
+	answer(f.bo, "o-go", "release", "Release numbers", "released")
 }
 
 // endLinks has two links open at the first edge. One is withdrawn at the second, and one expires.
@@ -301,8 +305,8 @@ func (f *fleet) endLinks() [2]*browser {
 		guest.until("the stream is open", "news > window.loaded")
 	}
 	f.bo.goTo(cutoverPage)
-	f.bo.until("there is Withdraw", fmt.Sprintf(`!document.querySelector('[value=%q] ~ button').click()`, links[0].ID))
-	f.bo.shows("The link has ended.")
+	f.bo.until("there is Revoke", fmt.Sprintf(`!document.querySelector('[value=%q] ~ button').click()`, links[0].ID))
+	f.bo.shows("Link revoked.")
 	f.bo.goTo("/console/orders") // a page without a stream: this edge is about to die
 
 	// A link lasts an hour at least, so its end is brought forward in the store.
@@ -316,7 +320,7 @@ func (f *fleet) endLinks() [2]*browser {
 
 func linksHaveEnded(guests [2]*browser) {
 	for _, guest := range guests {
-		guest.shows("This link has ended, or was withdrawn.")
+		guest.shows("This link has expired or was revoked.")
 	}
 	guests[1].judge("look-ended")
 	for _, guest := range guests {
@@ -326,11 +330,11 @@ func linksHaveEnded(guests [2]*browser) {
 
 func (f *fleet) loseAnEdge() {
 	f.anna.goTo(cutoverPage)
-	f.anna.shows("No edge lags.")
+	f.anna.shows("All edges are in sync.")
 	f.edges[1].Kill()
 	killed := time.Now()
-	f.anna.shows("lab-2 lags:")
-	f.anna.shows("Not safe to go.")
+	f.anna.shows("lab-2 is behind:")
+	f.anna.shows("Not safe to flip.")
 	f.anna.shows("1 edge is not ready.")
 	f.t.Logf("the page said so %d ms after the edge died", time.Since(killed).Milliseconds())
 	f.anna.shots("cutover-edge-away")
@@ -338,7 +342,7 @@ func (f *fleet) loseAnEdge() {
 
 func (f *fleet) logOut() {
 	f.anna.goTo("/console/orders")
-	evaluate[bool](f.anna, `!document.querySelector("header .who button").click()`)
+	evaluate[bool](f.anna, `!document.querySelector("header [action$=logout] button").click()`)
 	f.anna.shows("Log in to lab-1")
 	f.anna.goTo(cutoverPage)
 	f.anna.shows("Log in to lab-1")

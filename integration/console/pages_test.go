@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 )
 
 // axeCore is the release of axe-core that judges pages.
@@ -39,7 +41,7 @@ const (
 )
 
 // neverGrey removes the rule that fades a page without news: on a busy machine it would fail the contrast.
-const neverGrey = `(() => { const sheet = document.styleSheets[0]; sheet.deleteRule([...sheet.cssRules].findIndex((r) => r.selectorText === "body.old .parts")); return true })()`
+const neverGrey = `(() => { const sheet = document.styleSheets[0]; const i = [...sheet.cssRules].findIndex((r) => r.selectorText === "body.old .parts"); if (i >= 0) sheet.deleteRule(i); return true })()`
 
 // judge runs axe on the page that is open, light and dark, and takes its pictures.
 func (b *browser) judge(name string) {
@@ -56,11 +58,23 @@ func (b *browser) judge(name string) {
 		if found := evaluate[string](b, judging); found != "" {
 			b.t.Errorf("%s, %s:\n%s", name, scheme, found)
 		}
-		b.shots(name + "-" + scheme)
 	}
 	look("light", string(script)+";\n"+fmt.Sprintf(findings, allRules))
 	look("dark", fmt.Sprintf(findings, colourOnes))
+	b.scheme("light")
+	width := evaluate[int64](b, "innerWidth")
+	for _, wide := range []int64{380, 1200, width} {
+		b.do(chromedp.EmulateViewport(wide, 900))
+		if found := evaluate[string](b, clipped); found != "" {
+			b.t.Errorf("%s is clipped at %d px: %s", name, wide, found)
+		}
+	}
+	b.shots(name)
 }
+
+// clipped names the first element that extends beyond its card or the window.
+const clipped = `[...document.querySelectorAll("header *, main *")].find((e) => e.checkVisibility() && !e.closest(".wide, svg") &&
+	e.getBoundingClientRect().right > (e.parentElement.closest(".card")?.getBoundingClientRect().right ?? innerWidth) + 1)?.outerHTML.slice(0, 200) ?? ""`
 
 // Every page can be used by everybody, light and dark, and has pictures to look at.
 func everyPage(t *testing.T, d *demo) {
@@ -76,7 +90,7 @@ func everyPage(t *testing.T, d *demo) {
 	judge("move", "/console/cutovers/c-demo/move")
 	judge("cancel", "/console/cutovers/c-demo/cancel")
 	for name, path := range map[string]string{
-		"tonight": "/console/", "orders": "/console/orders", "order": "/console/orders/o-demo", "number": "/console/numbers/+12025550160", "calls": "/console/calls",
+		"today": "/console/", "orders": "/console/orders", "order": "/console/orders/o-demo", "number": "/console/numbers/+12025550160", "calls": "/console/calls",
 		"edges": "/console/edges", "journal": "/console/journal", "find": "/console/find?q=globex", "missing": "/console/nothing", "login": "/console/login",
 	} {
 		judge(name, path)
@@ -86,8 +100,8 @@ func everyPage(t *testing.T, d *demo) {
 	b.press("Flip 10 numbers now")
 	b.shows("since the flip: ")
 	judge("cutover-flipped", "/console/cutovers/c-demo")
-	b.press("Make a link")
-	b.shows("Send this link")
+	b.press("Create link")
+	b.shows("Copy this link")
 	link := evaluate[string](b, `document.querySelector("main").innerText.match(/http\S+look\S+/)[0]`)
 	judge("look", strings.TrimPrefix(link, b.at))
 	judge("rollback", "/console/cutovers/c-demo/rollback")

@@ -95,9 +95,19 @@ func busyEdge(t *testing.T) (*lab.Lab, *demo) {
 // called lets SIPp call the numbers that change hands until the test ends.
 func called(t *testing.T, l *lab.Lab) {
 	t.Helper()
-	calls := "SEQUENTIAL\n" // number; how long it is up in ms; who hangs up
+	var numbers []string
 	for i := range 10 {
-		calls += fmt.Sprintf("+1202555016%d;200;caller\n", i)
+		numbers = append(numbers, fmt.Sprint("+1202555016", i))
+	}
+	call(t, l, perSecond, numbers...)
+}
+
+// call has SIPp call numbers at a rate per second until the test ends.
+func call(t *testing.T, l *lab.Lab, rate int, numbers ...string) {
+	t.Helper()
+	calls := "SEQUENTIAL\n" // number; how long it is up in ms; who hangs up
+	for _, n := range numbers {
+		calls += n + ";200;caller\n"
 	}
 	file := filepath.Join(l.Dir, "calls.csv")
 	if err := os.WriteFile(file, []byte(calls), 0o600); err != nil {
@@ -106,7 +116,7 @@ func called(t *testing.T, l *lab.Lab) {
 	for _, gateway := range []string{"legacy-a", "speakops-a"} {
 		l.Gateway(gateway, "uas_fleet", 0, "-r", "1000", "-timeout", "10m")
 	}
-	l.CallAt("127.0.0.1", "uac_fleet", "-inf", file, "-key", "edge", "edge", "-r", strconv.Itoa(perSecond), "-timeout", "10m")
+	l.CallAt("127.0.0.1", "uac_fleet", "-inf", file, "-key", "edge", "edge", "-r", strconv.Itoa(rate), "-timeout", "10m")
 }
 
 // since is how many calls the page counts since the flip.
