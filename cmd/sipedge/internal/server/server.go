@@ -164,7 +164,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	}
 	reloader.admin, reloader.office = api, member.office
 	relay := fleetapi.New(rdb, fleetapi.Options{Edge: cfg.Edge.ID, Prefix: cfg.Redis.Prefix + ":records:api", As: api.Inside().As, Log: log})
-	loginURL, err := sipedge.MountConsole(api, sipedge.ConsoleOptions{Edge: cfg.Edge.ID, At: relay.As, OIDC: consoleOIDC(cfg.Admin.OIDC), Links: links, Log: log})
+	loginURL, err := sipedge.MountConsole(api, sipedge.ConsoleOptions{Edge: cfg.Edge.ID, At: relay.As, OIDC: consoleOIDC(cfg.Admin.OIDC), Links: links, ReadPorts: readPorts, Log: log})
 	if err != nil {
 		return err
 	}
