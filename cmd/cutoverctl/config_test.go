@@ -11,8 +11,8 @@ import (
 func TestSettingsThatCannotBeRead(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "cutoverctl.yaml")
 	for text, want := range map[string]string{
-		"default: a\nedges:\n\t- { name: a }\n":                           "line 3: not YAML: found character that cannot start any token; indent with blanks",
-		"edges: [ { name: a }\nx: 1\n":                                    "line 2: not YAML: did not find expected ',' or ']'; look at this line",
+		"default: a\nedges:\n\t- { name: a }\n":                           "line 3: invalid YAML: found character that cannot start any token; indent with spaces",
+		"edges: [ { name: a }\nx: 1\n":                                    "line 2: invalid YAML: did not find expected ',' or ']'; check this line",
 		"edges:\n  - { name: a, url: \"http://127.0.0.1\", tokn: x }\n":   "line 2: unknown key tokn",
 		"edges:\n  - { name: a, url: \"http://127.0.0.1\" }\n---\nx: 1\n": "", // what follows was never read
 		"": "",

@@ -159,6 +159,10 @@ func drawFacts(p *paper, x *admin.Cutover) {
 		p.line("%s", p.in(wary, "waiting for approval, requested by "+x.Requested))
 	}
 	for _, a := range x.Approvals {
+		if strings.HasPrefix(a.Void, "it was used") {
+			p.line("%s", p.in(faint, approvalOf(a.Action)+" by "+a.By+" at "+instant(a.At)+" (used)"))
+			continue
+		}
 		if a.Void != "" {
 			p.line("%s", p.in(faint, approvalOf(a.Action)+" by "+a.By+" at "+instant(a.At)+", no longer valid: "+a.Void))
 			continue

@@ -60,7 +60,7 @@ func drawExplanation(p *paper, x *admin.Explanation) {
 	}
 	p.line("")
 	if x.Otherwise != "" {
-		p.line("Changing this result requires %s.", p.in(plain, x.Otherwise))
+		p.line("To change this result, %s.", p.in(plain, x.Otherwise))
 	}
 	for _, t := range x.Turnings {
 		p.line("At %s this changes automatically to: %s", p.in(bold, instant(t.At)), p.in(plain, t.Decision))

@@ -26,16 +26,29 @@ var planFlagNames = flagNames{
 	"cutover.rollback.when": "--rollback-when", "cutover.rollback.by": "--rollback-by", "cutover.rollback.within": "--rollback-within",
 }
 
+var eventFlagNames = flagNames{
+	"foc": "FOC date", "foc.until": "--until", "foc.version": "--version", "loa": "--signed", "loa.signer": "--signer", "loa.version": "--version",
+	"exception.reason": "--reason", "exception.side": "--side", "reason": "--reason", "side": "--side", "by": "--by", "detail": "--detail",
+}
+
+var detailFlagNames = flagNames{
+	"services.detail": "--detail", "contact.address": "ADDRESS", "contact.name": "--name", "comments": "TEXT", "part_of": "--part-of",
+	"documents.name": "NAME", "documents.url": "URL", "documents.sha256": "--sha256",
+	"at_carrier.carrier": "--carrier", "at_carrier.id": "--id", "at_carrier.support_key": "--support-key", "at_carrier.url": "--url",
+}
+
 // fieldMentions replaces the keys that error messages refer to in their text.
-var fieldMentions = strings.NewReplacer("mode: ", "--mode ", "number_type", "--type", "window_open", "the start of the window", "window_close", "the end of the window")
+var fieldMentions = strings.NewReplacer("use mode ", "use --mode ", "number_type", "--type", "window_open", "the start of the window", "window_close", "the end of the window")
 
 var (
-	fieldError   = regexp.MustCompile(`(?s)^([a-z][\w.]*)(?:\[\d+\])?: (.*)`)
+	fieldError   = regexp.MustCompile(`(?s)^([a-z][\w.\[\]]*): (.*)`)
+	fieldIndex   = regexp.MustCompile(`\[\d+\]`)
 	fieldMissing = regexp.MustCompile(`^(is )?(missing|required)\b`)
 )
 
 // of returns the flag that sets the field at path, or "".
 func (names flagNames) of(path string) string {
+	path = fieldIndex.ReplaceAllString(path, "")
 	for names[path] == "" && strings.Contains(path, ".") {
 		path = path[:strings.LastIndexByte(path, '.')]
 	}
@@ -53,6 +66,8 @@ func (names flagNames) translate(err error) error {
 	for _, e := range p.Errors {
 		text := generatedLine.ReplaceAllString(e.Message, "")
 		switch m := fieldError.FindStringSubmatch(text); {
+		case m != nil && m[1] == "cutover.evidence":
+			invalid = append(invalid, "--mode on_evidence needs evidence rules, which only an order file can set; see cutoverctl manual evidence")
 		case m == nil || names.of(m[1]) == "":
 			invalid = append(invalid, text)
 		case !fieldMissing.MatchString(m[2]):
@@ -62,7 +77,7 @@ func (names flagNames) translate(err error) error {
 		}
 	}
 	if len(missing) > 0 {
-		invalid = slices.Insert(invalid, 0, "missing flags: "+strings.Join(missing, ", "))
+		invalid = slices.Insert(invalid, 0, missingFlags(missing))
 	}
 	out := *p
 	if out.Detail, out.Errors = invalid[0], nil; len(invalid) > 1 {
@@ -74,14 +89,23 @@ func (names flagNames) translate(err error) error {
 	return &out
 }
 
+func missingFlags(flags []string) string {
+	if !slices.Contains(flags, "--at") {
+		return "missing flags: " + strings.Join(flags, ", ")
+	}
+	// The window follows from the flip time, and the flip time from the FOC date.
+	flags = slices.DeleteFunc(flags, func(flag string) bool { return flag == "--window" })
+	return "missing flags: " + strings.Join(flags, ", ") + "; to flip on the FOC date instead, record that date first (see cutoverctl orders)"
+}
+
 // inFlagTerms rewrites the edge's response to a plan, unless the input was an order file.
 func (c *planInput) inFlagTerms(p *admin.Planned, err error) error {
 	if c.File != "" {
 		return err
 	}
 	for i := range p.Lint.Findings {
-		if f := &p.Lint.Findings[i]; f.Name == "no_rollback_plan" {
-			f.Do = "add --rollback-when, --rollback-by and --rollback-within"
+		if f := &p.Lint.Findings[i]; f.Name == "loa_missing" && len(c.Numbers) > 0 {
+			f.Do = "once the customer has signed it, add --loa-signed DATE"
 		}
 	}
 	return planFlagNames.translate(err)

@@ -36,6 +36,7 @@ func TestErrorsNameFlags(t *testing.T) {
 		{line: "plan --numbers 202-555-0100 --losing north --new-btn 202-555-0101", want: []string{"missing flags: --customer\n", "  --new-btn: "}},
 		{line: "plan --numbers 202-555-0100 --losing north --customer acme --type toll_free", want: []string{"--numbers: +12025550100"}},
 		{line: "plan --losing north --from " + writeTemp(t, "Phone Number\n202-555-0100\n"), want: []string{"file:2: missing flags: --customer"}},
+		{line: "plan --order o-1", want: []string{"missing flags: --at; to flip on the FOC date"}},
 		{line: "plan " + file, want: []string{"order.losing_provider", "order.customer_assignment"}, paths: true},
 	} {
 		code, _, errs := answering(t, "", append(strings.Fields(c.line), "--edge", url, "--token", operator)...)

@@ -110,6 +110,9 @@ func TestOrderBatches(t *testing.T) {
 		{"orders activated --due 2026-03-04 -y", "", exitFailed, "", "no open order matches"},
 		{"orders submit a --all", "", exitUsage, "", "not both"},
 		{"orders submit", "", exitUsage, "", "specify order IDs"},
+		{"orders loa a", "", exitOK, "anna:a", "next  cutoverctl orders loa a"},
+		{"orders foc a 2026-03-03 10:00", "", exitUsage, "", "as one quoted argument"},
+		{"port 202-555-0100", "", exitUsage, "", "use --numbers 202-555-0100"},
 		{"orders account a b", "", exitUsage, "", "specify the result"},
 	} {
 		code, out, errs := answering(t, c.answer, append(strings.Fields(c.line), "--edge", url, "--token", operator)...)

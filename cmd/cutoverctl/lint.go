@@ -28,6 +28,7 @@ func (c *lintCmd) Run(ctx context.Context, d *desk) error {
 	var l admin.Lint
 	if len(c.Acknowledge) > 0 {
 		l, err = edge.Acknowledge(ctx, c.Cutover, admin.Acknowledgement{Warnings: c.Acknowledge, Because: c.Because})
+		err = flagNames{"acknowledged.warning": "--acknowledge", "acknowledged.because": "--because"}.translate(err)
 	} else {
 		l, err = edge.Lint(ctx, c.Cutover)
 	}
@@ -60,7 +61,10 @@ func drawLint(p *paper, cutover string, l *admin.Lint) {
 			where += " and " + count(f.Count-len(f.Numbers), "more number")
 		}
 		p.line("%s  %s  %s", p.in(s, f.Severity), p.in(bold, f.Name), p.in(faint, where))
-		p.line("  %s", p.in(plain, order.Finding{Text: f.Text, Do: f.Do}.Advice()))
+		if f.Acknowledged != "" {
+			f.Do = ""
+		}
+		p.line("  %s", p.in(plain, strings.TrimSpace(order.Finding{Text: f.Text, Do: f.Do}.Advice())))
 		if f.Acknowledged != "" {
 			p.line("  accepted by %s", p.in(plain, f.Acknowledged))
 		}

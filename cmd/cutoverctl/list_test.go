@@ -24,7 +24,7 @@ func TestListFlags(t *testing.T) {
 	if _, out := gateways("--filter", "gateway=lg1,so1", "--filter", "route~SPEAK"); strings.Contains(out, "lg1") || !strings.Contains(out, "so1") {
 		t.Errorf("filtered:\n%s", out)
 	}
-	if code, out := gateways("--filter", "name=lg1"); code == exitOK || !strings.Contains(out, "the fields are addresses, because") {
+	if code, out := gateways("--filter", "name=lg1"); code == exitOK || !strings.Contains(out, "valid fields: addresses, because") {
 		t.Errorf("unknown field: exit code %d\n%s", code, out)
 	}
 }

@@ -213,6 +213,9 @@ func report(err error, to io.Writer, zone *time.Location) int {
 			}
 			people.line("  %s", people.in(plain, m.Message))
 		}
+		if p.Status == http.StatusUnauthorized {
+			people.line("To choose the token that is sent, set CUTOVERCTL_CONFIG or CUTOVERCTL_TOKEN.")
+		}
 	}
 	return codeOf(err)
 }

@@ -171,11 +171,11 @@ func TestExitCodes(t *testing.T) {
 		says string
 	}{
 		{"status --token " + viewer, exitOK, ""},
-		{"reload --token " + operator, exitFailed, "the old one stays in force"},
+		{"reload --token " + operator, exitFailed, "the previous configuration is still in effect"},
 		{"reload --token " + operator, exitFailed, "\n  edge.yaml:9: no such profile\n"},
-		{"reload --token " + viewer, exitForbidden, "viv is viewer; this needs operator"},
-		{"status", exitForbidden, "send a token"},
-		{"status --token wrong", exitForbidden, "not known here"},
+		{"reload --token " + viewer, exitForbidden, "viv has the viewer role, but this action requires the operator role"},
+		{"status", exitForbidden, "set CUTOVERCTL_CONFIG or CUTOVERCTL_TOKEN"},
+		{"status --token wrong", exitForbidden, "invalid token"},
 		{"status --edge http://127.0.0.1:1", exitUnreachable, "connection refused; check that the edge is running"},
 		{"status --edge ftp://x", exitUsage, "https://host:port"},
 		{"status --edge http://192.0.2.1:8080 --token x", exitUsage, "over unencrypted HTTP"},
@@ -276,7 +276,7 @@ func (h *house) Explain(q admin.Question) (admin.Explanation, error) {
 	h.about.Store(&q.At)
 	x := admin.Explanation{
 		Edge: "edge-1", PublicNumber: q.Number, At: began, ClockError: 0.00025, Trunk: q.Trunk, Kind: "route", Authority: "legacy", Because: "before_cut",
-		Decision: "route legacy via=lg1,lg2 because=before_cut", Otherwise: "the cutover moved, flipped now or cancelled",
+		Decision: "route legacy via=lg1,lg2 because=before_cut", Otherwise: "reschedule, flip or cancel the cutover",
 		Steps:    []admin.ExplainStep{{Rule: "call", Says: q.Number + " on trunk \"" + q.Trunk + "\""}, {Rule: "timeline", Says: "revision 7: legacy until 10:30 then speakops; now legacy"}},
 		Turnings: []admin.ExplainTurns{{At: began.Add(30 * time.Minute), Decision: "route speakops via=so1 because=cut"}},
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/alecthomas/kong"
@@ -10,6 +11,10 @@ import (
 
 func TestCommandsOfTheManual(t *testing.T) {
 	manualtest.Check(t, "cutoverctl", func(args []string) error {
+		args = slices.DeleteFunc(args, func(arg string) bool { return arg == "--help" }) // it would exit
+		if len(args) == 0 {
+			return nil
+		}
 		parser, err := kong.New(newCommands(), kong.Name("cutoverctl"), helpValues)
 		if err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/alecthomas/kong"
 
@@ -68,7 +69,22 @@ func (c *ordersShowCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
+	defer d.showNextStep(ctx, edge, &o)
 	return d.show(o, func(p *paper) { drawOrder(p, &o) })
+}
+
+// showNextStep prints the next command for an order, unless one of its notices already has. Only the
+// list of orders carries that command. It is a hint, so errors are ignored.
+func (d *desk) showNextStep(ctx context.Context, edge *client.Client, o *admin.Order) {
+	if d.JSON || slices.ContainsFunc(o.Notices, func(n admin.Notice) bool { return len(n.Next) > 0 }) {
+		return
+	}
+	orders, _ := edge.RecentOrders(ctx, time.Now(), "order="+o.Order)
+	for i := range orders {
+		if next := orders[i].Next; orders[i].Order == o.Order && next != nil && next.Command != "cutoverctl orders show "+o.Order {
+			drawNext(d.paper(d.Out, next), []admin.Next{*next})
+		}
+	}
 }
 
 func drawOrder(p *paper, o *admin.Order) {

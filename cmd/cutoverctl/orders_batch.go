@@ -105,7 +105,7 @@ func (b *eventBatch) run(ctx context.Context, d *desk, edge *client.Client) erro
 		if err == nil {
 			results[i].Order = o
 		}
-		return err
+		return eventFlagNames.translate(err)
 	})
 	for i, err := range errs {
 		if err != nil {

@@ -20,7 +20,7 @@ func (d *desk) adds(ctx context.Context, id string, more order.Details) error {
 		return err
 	}
 	o, err := edge.AddOrderDetails(ctx, id, more)
-	return d.answered(&o, err)
+	return d.answered(&o, detailFlagNames.translate(err))
 }
 
 type ordersContactCmd struct {

@@ -168,7 +168,11 @@ func (c *tell[F]) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	o, err = edge.TellOrder(ctx, ids[0], text)
-	return d.answered(&o, err)
+	if err := d.answered(&o, eventFlagNames.translate(err)); err != nil {
+		return err
+	}
+	d.showNextStep(ctx, edge, &o)
+	return nil
 }
 
 // encode returns the event for an order.
@@ -200,7 +204,7 @@ func letterSigned(_ *admin.Order, f *letterFlags) (eventJSON, error) {
 			at, err = order.ParseInstant(f.Signed, time.LoadLocation)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("--signed: %w", err)
+			return nil, fmt.Errorf("--signed: invalid date %.40q; use a date such as 2026-02-20, or a time such as 2026-02-20T15:04:05Z", f.Signed)
 		}
 	}
 	return eventJSON{"event": "loa_signed", "loa": eventJSON{"version": f.Version, "signed": at, "signer": f.Signer}}, nil
@@ -240,7 +244,16 @@ func (*commitmentFlags) usage() string {
 }
 
 func (f *commitmentFlags) take(args []string, selected bool) ([]string, bool) {
-	return takeLast(args, selected, &f.Due)
+	ids, ok := takeLast(args, selected, &f.Due)
+	if ok && len(ids) > 1 && slices.ContainsFunc(ids[1:], isDate) && !isDate(f.Due[:min(len(f.Due), len(time.DateOnly))]) {
+		return nil, false // the date and the time were given as separate arguments
+	}
+	return ids, ok
+}
+
+func isDate(text string) bool {
+	_, err := time.Parse(time.DateOnly, text)
+	return err == nil
 }
 
 func committed(o *admin.Order, f *commitmentFlags) (eventJSON, error) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"strings"
 	"time"
@@ -79,6 +80,9 @@ func (c *planInput) applyDefaults(ctx context.Context, edge *client.Client) erro
 
 func (c *planInput) readFile(ctx context.Context, d *desk) ([]planItem, error) {
 	text, err := input.Text(ctx, c.File, d.In, maxPlan)
+	if _, notNumber := input.Numbers([]string{c.File}, "US"); errors.Is(err, fs.ErrNotExist) && notNumber == nil {
+		err = fmt.Errorf("%s is not a file; to port this number, use --numbers %[1]s", c.File)
+	}
 	if err == nil && len(text) == 0 {
 		err = fmt.Errorf("%s is empty", input.Name(c.File))
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -48,6 +49,9 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 	flags, shown := c.requestFlags, openWarnings(items)
 	drawItems(d.paper(d.Err, items), items)
 	accepts := len(shown) > 0 && !c.Yes && c.AcceptWarnings == ""
+	if accepts && !d.interactive() {
+		return badUsage{errors.New("confirmation is required, but standard input is not a terminal; add --yes, and --accept-warnings REASON to accept the warnings")}
+	}
 	if err := d.sure(c.Yes, portQuestion(items, accepts)); err != nil {
 		return err
 	}
@@ -67,7 +71,7 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 		case it.Error != "":
 			fmt.Fprintln(d.Err, printable(c.location(it)+"only partly saved: "+it.Error))
 		case it.Cutover == nil:
-			fmt.Fprintf(d.Err, "%s has no cutover yet. After you record its FOC date, run: cutoverctl port --order %[1]s\n", printable(it.Order.Order))
+			fmt.Fprintf(d.Err, "%s has no cutover yet. It needs an FOC date; to see the next step: cutoverctl orders show %[1]s\n", printable(it.Order.Order))
 		}
 	}
 	if len(ids) == 0 {

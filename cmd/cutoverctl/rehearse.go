@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -49,13 +51,18 @@ func drawRehearsal(p *paper, cutover string, r *admin.Rehearsal) {
 	p.table([]string{"EDGE", "ROUTED AS PLANNED", "MISROUTED", "GATEWAYS DOWN", "TEST CALLS"}, rows)
 	drawLint(p, cutover, &r.Lint)
 	for _, f := range r.Failures {
-		p.line("%s", p.in(bad, f))
+		shown := func(l admin.Finding) bool { return strings.HasPrefix(f, l.Severity+" "+l.Name) }
+		if !slices.ContainsFunc(r.Lint.Findings, shown) {
+			p.line("%s", p.in(bad, f))
+		}
 	}
 	switch {
-	case r.Passed && r.Untested != "":
+	case !r.Passed:
+		p.line("%s", p.in(bad, "Rehearsal failed."))
+	case r.Untested != "":
 		p.line("%s", p.in(wary, "Rehearsal "+brief.Passed(r.Untested)))
 		p.line("plan digest %s", p.in(plain, r.Digest))
-	case r.Passed:
+	default:
 		p.line("%s", p.in(good, "Rehearsal passed for plan digest "+r.Digest))
 	}
 }

@@ -32,7 +32,7 @@ func drawChain(p *paper, x *admin.Chain) {
 	state := cell{"ready", good}
 	switch {
 	case x.Empty:
-		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"first start\"", wary}
+		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"the first start\"", wary}
 	case !x.Recovered:
 		state = cell{"not recovered; cutovers cannot be changed", bad}
 	}
@@ -66,7 +66,7 @@ func (c *storeInitCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if !c.Yes && !x.Empty {
+	if !c.Yes && x.Committed != nil {
 		drawChain(d.paper(d.Err, x), &x)
 	}
 	if err := d.sure(c.Yes, "Initialize Redis? Do this only for a new site. If Redis lost its data, initializing it can make edges route the same number differently."); err != nil {
