@@ -43,8 +43,8 @@ and listen only on this host.
 
 Without --call, it runs a cutover on three edges. Two operators plan, lint, rehearse, approve and arm a port order of
 ten numbers. One minute after startup, all edges flip the numbers from legacy to SpeakOps at the same instant, under
-live traffic. The output shows where each call was routed and why (before_cut, cut). Use cutoverctl to watch the
-cutover or roll it back. The console also has sample port orders in every stage.
+live traffic. The output shows where each call was routed and why (before_cut, cut). Watch the cutover with cutoverctl status,
+or undo it with cutoverctl rollback. The console also has sample port orders in every stage.
 
   sipedge dev                              watch a cutover and dial the listed numbers
   sipedge dev --cutover 15s                flip after 15 seconds

@@ -20,7 +20,7 @@ func (e *UnrecoveredError) Error() string {
 	if e.Changed {
 		return "Redis was restarted, promoted or flushed, and no edge has started recovering it; check that the edges can reach Redis"
 	}
-	return fmt.Sprintf("Redis is recovering (generation %s); to see which edges have not reported: cutoverctl store status", e.Generation)
+	return "Redis is recovering or not initialized; to see what it is waiting for: cutoverctl store status"
 }
 
 // EmptyError says that the store has no chain.

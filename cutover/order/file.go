@@ -94,7 +94,7 @@ func (rs *Records) check(r report, o *Order) {
 func (d *decoder) untold(o *Order) {
 	r := d.report.under("order")
 	if o.Kind == Switch {
-		r.add("kind", "a switch cannot be planned from a file", "use cutoverctl switch")
+		r.add("kind", "a switch cannot be planned from a file", "use cutoverctl switch NUMBER --to SIDE --reason REASON")
 	}
 	for key, given := range map[string]bool{
 		"porting_state": o.PortingState != 0, "previous": o.Previous != 0, "live": o.Live != nil, "cancel": o.Cancel != nil,

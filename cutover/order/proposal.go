@@ -180,7 +180,7 @@ func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy P
 	if !policy.SecondPerson {
 		return nil
 	}
-	why := "not approved yet; ask a second person with the approver role"
+	why := fmt.Sprintf("not approved yet; ask a second person with the approver role to run: cutoverctl approve %s --action %s", p.Plan.ID, p.Action)
 	for _, a := range approvals {
 		switch void := a.Void(p, now); {
 		case void != "":

@@ -121,19 +121,19 @@ func (s *stepping) page(what, text string, args ...any) {
 
 // elsewhere names the event that a state rests on, where it has one of its own.
 var elsewhere = map[routing.PortingState]string{
-	routing.FOCConfirmed:    "record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear",
+	routing.FOCConfirmed:    "record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear ORDER KIND --reason TEXT",
 	routing.Armed:           "arm the cutover with cutoverctl arm",
 	routing.Activating:      "it is set when the cutover flips",
 	routing.CPRActive:       "it is set when the cutover flips",
 	routing.PartiallyActive: "record the active numbers with cutoverctl orders activated",
 	routing.Ported:          "use cutoverctl orders activated",
-	routing.Rejected:        "use cutoverctl orders reject",
-	routing.ROCDeclined:     "use cutoverctl orders reject",
-	routing.Jeopardy:        "use cutoverctl orders jeopardy",
-	routing.Conflict:        "use cutoverctl orders conflict",
-	routing.CancelPending:   "use cutoverctl orders cancel",
+	routing.Rejected:        "use cutoverctl orders reject ORDER --reason TEXT",
+	routing.ROCDeclined:     "use cutoverctl orders reject ORDER --reason TEXT",
+	routing.Jeopardy:        "use cutoverctl orders jeopardy ORDER --reason TEXT",
+	routing.Conflict:        "use cutoverctl orders conflict ORDER --reason TEXT",
+	routing.CancelPending:   "use cutoverctl orders cancel ORDER --reason TEXT",
 	routing.Cancelled:       "use cutoverctl orders cancelled",
-	routing.SnapbackPending: "use cutoverctl orders snapback",
+	routing.SnapbackPending: "use cutoverctl orders snapback ORDER --reason TEXT",
 }
 
 // unsaid are the states that a new order passes on its way to being submitted.
@@ -262,7 +262,7 @@ func (s *stepping) foc(f FOC) string {
 	case f.Due.UTC.IsZero() || !f.Until.IsZero() && f.Until.UTC.IsZero():
 		return "the FOC time has no UTC value; include a time zone"
 	case !takesFOC(s.o.PortingState):
-		return fmt.Sprintf("the order is in state %s, and only a submitted order can have an FOC date", orNone(s.o.PortingState))
+		return fmt.Sprintf("the order is in state %s, and only a submitted order can have an FOC date (see cutoverctl orders submit)", orNone(s.o.PortingState))
 	case old != nil && old.Version == f.Version && old.Due.Same(f.Due) && old.Until.Same(f.Until):
 		return "" // the provider said it twice
 	case old != nil && old.Version == f.Version:
@@ -333,7 +333,7 @@ func (s *stepping) snapback(ev SnapbackAsked) string {
 	case s.o.Kind != PortIn:
 		return "this order is a port-out; to bring the numbers back, create a port_in order"
 	case !s.o.PortingState.ComesToUs():
-		return "no numbers have been activated; to stop the port, use cutoverctl orders cancel"
+		return "no numbers have been activated; to stop the port, use cutoverctl orders cancel ORDER --reason TEXT"
 	}
 	if reason := s.move(to); reason != "" {
 		return reason

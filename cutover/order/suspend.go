@@ -21,15 +21,15 @@ func (s *stepping) raise(e Exception) string {
 	case !r.none():
 		return r.err().Error()
 	case o.PortingState.ComesToUs() && o.Kind == PortIn:
-		return "the numbers are already active; to reverse the port, use cutoverctl orders snapback"
+		return "the numbers are already active; to reverse the port, use cutoverctl orders snapback ORDER --reason TEXT"
 	case !takesFOC(o.PortingState) && o.PortingState != routing.Rejected && o.PortingState != routing.ROCDeclined && o.PortingState != routing.CancelPending && submitted:
 		return fmt.Sprintf("exceptions do not apply to an order in state %s", orNone(o.PortingState))
 	case e.Kind == Rejection && !submitted:
 		return "the order has not been submitted, so it cannot be rejected"
 	case e.Kind == Rejection && o.Kind == PortOut:
-		return "this order is a port-out; to refuse it, use cutoverctl orders refuse, or advance it to settled"
+		return "this order is a port-out; to refuse it, use cutoverctl orders refuse ORDER --reason REASON, or advance it to settled"
 	case e.Kind == Rejection && (o.PortingState == routing.Released || o.PortingState == routing.CPRScheduled):
-		return "the losing RespOrg has already released the numbers; to stop the cutover, use cutoverctl orders jeopardy"
+		return "the losing RespOrg has already released the numbers; to stop the cutover, use cutoverctl orders jeopardy ORDER --reason TEXT"
 	}
 	if e.Since.IsZero() {
 		e.Since = s.now.UTC()
@@ -95,7 +95,7 @@ func (s *stepping) withdraw() string {
 
 func (s *stepping) cancelled() string {
 	if s.o.PortingState != routing.CancelPending && s.o.PortingState != routing.Conflict {
-		return "no cancellation is pending; request one first with cutoverctl orders cancel"
+		return "no cancellation is pending; request one first with cutoverctl orders cancel ORDER --reason TEXT"
 	}
 	if reason := s.move(routing.Cancelled); reason != "" {
 		return reason

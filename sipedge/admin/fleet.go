@@ -53,7 +53,7 @@ type SideCalls struct {
 // Chain is where the store's chain of revisions stands.
 type Chain struct {
 	Recovered  bool         `json:"recovered" doc:"Whether recovery is complete. No changes can be committed until it is."`
-	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init."`
+	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason REASON."`
 	Generation string       `json:"generation,omitempty"`
 	Now        time.Time    `json:"now" doc:"The current Redis time."`
 	Committed  *RevisionRef `json:"committed,omitempty"`

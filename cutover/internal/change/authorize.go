@@ -118,7 +118,7 @@ func (s *Service) Blockers(ctx context.Context, st *State, p *order.Proposal, by
 // these lines by their first words.
 func (st *State) Describe(p *order.Proposal) []string {
 	o, plan := st.Order(), st.Plan()
-	lines := []string{fmt.Sprintf("order %s: %d numbers from %s to %s", o.ID, len(o.Numbers), o.LosingProvider, o.GainingProvider)}
+	lines := []string{fmt.Sprintf("order %s: port from %s to %s", o.ID, o.LosingProvider, o.GainingProvider)}
 	if o.Kind == order.Switch {
 		lines[0] = fmt.Sprintf("switch by %s, without a port: %s", plan.Author, o.Note)
 	}

@@ -27,7 +27,7 @@ account_checked {"state":"validated"} ->
 	porting_state=submitted
 	tell order.account_validated: order o-1: account validation is validated
 advanced {"to":"foc_confirmed"} ->
-	refused: cannot advance order o-1: foc_confirmed cannot be set directly; record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear
+	refused: cannot advance order o-1: foc_confirmed cannot be set directly; record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear ORDER KIND --reason TEXT
 foc_received {"foc":{"version":"v1","due":"2026-03-03T11:00 America/Chicago"}} ->
 	porting_state=foc_confirmed foc=v1
 	write submitted -> foc_confirmed

@@ -12,7 +12,7 @@ arm_committed {"revision":"r2"} ->
 	porting_state=snapback_pending foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 exception_raised {"exception":{"kind":"jeopardy","reason":"late"}} ->
-	refused: cannot record an exception for order o-1: the numbers are already active; to reverse the port, use cutoverctl orders snapback
+	refused: cannot record an exception for order o-1: the numbers are already active; to reverse the port, use cutoverctl orders snapback ORDER --reason TEXT
 cutover_flipped {"revision":"r2","at":"2026-03-04T17:00:00Z"} ->
 	porting_state=snapped_back foc=v1 c-1=flipped
 	write snapback_pending -> snapped_back

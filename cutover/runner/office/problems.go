@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"regexp"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
@@ -47,6 +48,9 @@ var problemTypes = []struct {
 	{is[*docstore.UnreadableError], http.StatusInternalServerError, "document_unreadable"},
 }
 
+// ledgerPrefix matches the package and step that prefix a ledger error. They mean nothing to an operator.
+var ledgerPrefix = regexp.MustCompile(`^ledger: (?:[a-z]+(?: [a-z]+)?: )?`)
+
 func is[E error](err error) bool {
 	_, ok := errors.AsType[E](err)
 	return ok
@@ -79,7 +83,7 @@ func problem(err error) error {
 	}
 	for _, t := range problemTypes {
 		if t.matches(err) {
-			return admin.NewProblem(t.status, t.because, "%s", err)
+			return admin.NewProblem(t.status, t.because, "%s", ledgerPrefix.ReplaceAllString(err.Error(), ""))
 		}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
