@@ -91,7 +91,7 @@ func TestRefusalsSayWhatWouldBeRight(t *testing.T) {
 		{Move{Local, Activating, CancelPending, "v1", NoPort}, "snapback_pending"},
 		{Move{TollFree, CPRActive, CancelPending, "", NoPort}, "roc_reversed"},
 		{Move{Local, Settled, Armed, "v1", NoPort}, "cannot be armed again"},
-		{Move{Local, Armed, Armed, "v2", NoPort}, "disarming"},
+		{Move{Local, Armed, Armed, "v2", NoPort}, "disarm first"},
 		{Move{Local, Armed, Ported, "v1", NoPort}, "activation cannot be skipped"},
 		{Move{Local, Draft, Released, "", NoPort}, "not a valid state for a local number"},
 		{Move{TollFree, Released, Armed, "v1", NoPort}, "not a valid state for a toll_free number"},

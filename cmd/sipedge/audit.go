@@ -97,7 +97,7 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 	for _, f := range findings {
 		fmt.Fprintln(&b, f)
 	}
-	fmt.Fprintf(&b, "%d files: %d decisions (%d routed, %d refused, %d held), %d call detail records\n", files, t.Decisions, t.Routed, t.Refused, t.Held, t.CDRs)
+	fmt.Fprintf(&b, "%s: %s (%d routed, %d refused, %d held), %s\n", count(files, "file"), count(t.Decisions, "decision"), t.Routed, t.Refused, t.Held, count(t.CDRs, "call detail record"))
 	if t.Waited > 0 {
 		fmt.Fprintf(&b, "  %s held for clock uncertainty, for at most %d ms\n", count(t.Waited, "routed call"), t.LongestHold.Milliseconds())
 	}

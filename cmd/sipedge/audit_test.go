@@ -111,8 +111,8 @@ func TestAuditByTheJournal(t *testing.T) {
 	}})
 	chainFiles(t, filepath.Join(dir, "a"))
 	code, out, errs := call(t, "audit", dir)
-	if code != exitOK || !strings.Contains(out, "1 revision committed, 1 flip; 2 calls held against them") ||
-		!strings.Contains(out, "c-7 to speakops at 2026-03-01 10:00:00.000000Z  last call before -500.000 ms (a)  first after +250.000 ms (a)") ||
+	if code != exitOK || !strings.Contains(out, "1 revision committed, 1 flip; 2 calls checked against them") ||
+		!strings.Contains(out, "c-7 to speakops at 2026-03-01 10:00:00.000000Z  last call before -500.000 ms (a)  first call after +250.000 ms (a)") ||
 		!strings.Contains(out, "porcupine: linearizable history verified for 1 number") {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
@@ -132,7 +132,7 @@ func TestAuditByTheJournal(t *testing.T) {
 // With a configuration, a trunk that may not choose a side is found out.
 func TestAuditKnowsWhomATrunkTrusts(t *testing.T) {
 	dir := auditFiles(t, map[string][]string{"decisions.jsonl": {`EDGE a CALL c1 SIDE speakops "record" "test_override" "revision":7 "forced":"speakops","revision":7`}})
-	if code, out, _ := call(t, "audit", dir); code != exitOK || !strings.Contains(out, "1 call by the exception test_override") {
+	if code, out, _ := call(t, "audit", dir); code != exitOK || !strings.Contains(out, "1 call routed by the exception test_override") {
 		t.Errorf("%d\n%s", code, out)
 	}
 	config := filepath.Join(t.TempDir(), "edge.yaml")

@@ -62,7 +62,7 @@ func TestCheckListsEveryMistakeAtOnce(t *testing.T) {
 	}
 	lines := strings.Split(strings.TrimSuffix(err, "\n"), "\n")
 	want := []string{
-		file + ":2: edge.token_keys[0]: the environment variable TOKEN_KEY is not set; set it for this process, or use file:PATH for a secret",
+		file + ":2: edge.token_keys[0]: environment variable TOKEN_KEY is not set; set it in the edge's environment, or use file:PATH for a secret",
 		file + ":4: trunks[a].profle: unknown key; did you mean profile?",
 		file + ":10: numbrs: unknown key; did you mean numbers?",
 		file + ": 3 errors; nothing was loaded",

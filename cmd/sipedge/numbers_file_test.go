@@ -18,7 +18,7 @@ func TestNumbersImportOfAPortalsExport(t *testing.T) {
 	}
 	flags := []string{"import", path, "--country", "US", "--set", "routing_authority=legacy", "--map", "Carrier=losing_provider"}
 	out, errs, code := numbers(t, with(redis, flags...)...)
-	if code != exitOK || !strings.Contains(out, "3 created") || !strings.Contains(errs, `portal.csv: "Phone Number" is public_number, "Carrier" is losing_provider; left out: Status`) {
+	if code != exitOK || !strings.Contains(out, "3 created") || !strings.Contains(errs, `portal.csv: "Phone Number" is public_number, "Carrier" is losing_provider; ignored: Status`) {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
 	if out, _, _ := numbers(t, with(redis, "list", "losing_provider=AT&T")...); strings.Count(out, "\n") != 3 {

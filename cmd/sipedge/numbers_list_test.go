@@ -89,8 +89,8 @@ func TestNumbersWatch(t *testing.T) {
 	}
 	ready := func(times int) {
 		t.Helper()
-		errs.wait(t, "watching; ")
-		for end := time.Now().Add(10 * time.Second); strings.Count(errs.text(), "watching; ") < times; time.Sleep(5 * time.Millisecond) {
+		errs.wait(t, "watching for changes; ")
+		for end := time.Now().Add(10 * time.Second); strings.Count(errs.text(), "watching for changes; ") < times; time.Sleep(5 * time.Millisecond) {
 			if time.Now().After(end) {
 				t.Fatal(errs.text())
 			}

@@ -111,7 +111,7 @@ func TestNumbersExportReplacesOnlyRegularFiles(t *testing.T) {
 			t.Errorf("%s: %v %v", path, about.Mode(), err)
 		}
 	}
-	if _, errs, code := numbers(t, with(redis, "export", dir)...); code != exitConfig || !strings.Contains(errs, "is a folder") {
+	if _, errs, code := numbers(t, with(redis, "export", dir)...); code != exitConfig || !strings.Contains(errs, "is a directory") {
 		t.Errorf("%d %s", code, errs)
 	}
 }
@@ -121,7 +121,7 @@ func TestNumbersExportNamesWhatItCannotRead(t *testing.T) {
 	m.HSet(key(m, "+12025550145"), "routing_authority", "nobody")
 	path := filepath.Join(t.TempDir(), "all.csv")
 	out, errs, code := numbers(t, with(redis, "export", path)...)
-	if code != exitFailed || !strings.Contains(out, "2 numbers") || !strings.Contains(errs, "+12025550145") || !strings.Contains(errs, "1 record cannot be read") {
+	if code != exitFailed || !strings.Contains(out, "2 numbers") || !strings.Contains(errs, "+12025550145") || !strings.Contains(errs, "1 record could not be read") {
 		t.Fatalf("%d %s%s", code, out, errs)
 	}
 	if text, _ := os.ReadFile(path); strings.Count(string(text), "\n") != 3 {
@@ -161,8 +161,8 @@ func TestNumbersDiffAndReconcile(t *testing.T) {
 	_, redis := stocked(t)
 	path := file(t, "want.csv", "public_number,routing_authority,legacy_route\n+12025550143,legacy,new\n+12025550144,legacy,\n+12025550199,legacy,\n")
 	out, errs, code := numbers(t, with(redis, "diff", path)...)
-	want := "~ +12025550143: legacy_route is \"old\" in the store, \"new\" in the file\n" +
-		"~ +12025550144: routing_authority is \"speakops\" in the store, \"legacy\" in the file\n" +
+	want := "~ +12025550143: legacy_route is \"old\" in Redis, \"new\" in the file\n" +
+		"~ +12025550144: routing_authority is \"speakops\" in Redis, \"legacy\" in the file\n" +
 		"+ +12025550199: in the file, not in Redis\n- +12025550145: in Redis, not in the file\n"
 	if code != exitFailed || out != want || !strings.Contains(errs, "want.csv: 4 differences") {
 		t.Fatalf("%d\n%s%s", code, out, errs)

@@ -53,7 +53,7 @@ func TestNumbersImportGoesOn(t *testing.T) {
 	}
 	remember(func() { b.SHA256 = sum })
 	run("dry run, nothing was written", exitFailed, "--dry-run")
-	run("somebody else changed the record", exitFailed)
+	run("another writer changed the record", exitFailed)
 	remember(func() { b.Operation = "import-y" })
 	run("discarding the import that started at", exitOK, "--restart")
 	if err := os.WriteFile(noteOf(path), []byte("{"), 0o600); err != nil {

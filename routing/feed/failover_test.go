@@ -64,7 +64,7 @@ func TestTroubleWithSentinelIsNamed(t *testing.T) {
 	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{sentinel}}); says != "<nil>" {
 		t.Errorf("nothing is wrong: %s", says)
 	}
-	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{nobody}}); !strings.Contains(says, "redis at "+nobody+", a Sentinel") {
+	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{nobody}}); !strings.Contains(says, "redis at "+nobody+" (a Sentinel") {
 		t.Errorf("no Sentinel: %s", says)
 	}
 	if says := reach(redis.FailoverOptions{MasterName: "others", SentinelAddrs: []string{sentinel}}); !strings.Contains(says, "check redis.sentinel_master") {

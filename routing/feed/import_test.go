@@ -107,11 +107,11 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"n.csv", "", "n.csv:1: found an empty file, expected a header row with column names: public_number, number_type, "},
 		{"n.csv", "public_number,authority\n", `n.csv:1: found column "authority", expected the exact heading routing_authority, because this column controls routing`},
-		{"n.csv", "public_number,routing_authority,public_number\n", "n.csv:1: found column public_number twice, expected it once"},
-		{"n.csv", "public_number\n+12025550143\n", "n.csv:1: found no column routing_authority, expected it among"},
+		{"n.csv", "public_number,routing_authority,public_number\n", "n.csv:1: found column public_number twice, expected each column once"},
+		{"n.csv", "public_number\n+12025550143\n", "n.csv:1: found no column routing_authority, expected this column in the header row"},
 		{"n.csv", head + "2025550143,legacy\n", `n.csv:2: public_number: found "2025550143", expected a dialable E.164 number (+ and 7 to 15 digits`},
-		{"n.csv", head + "sip:+12025550143@example.com,legacy\n", `n.csv:2: public_number: found "sip:+12025550143@example.com", expected an E.164`},
-		{"n.csv", head + "(202) 555-0143,legacy\n", `n.csv:2: public_number: found "(202) 555-0143", expected an E.164`},
+		{"n.csv", head + "sip:+12025550143@example.com,legacy\n", `n.csv:2: public_number: found "sip:+12025550143@example.com", expected an E.164 number with no other text`},
+		{"n.csv", head + "(202) 555-0143,legacy\n", `n.csv:2: public_number: found "(202) 555-0143", expected a dialable E.164`},
 		{"n.csv", head + "1.2025550143E+10,legacy\n", `n.csv:2: public_number: found "1.2025550143E+10", expected the full number; the spreadsheet rounded`},
 		{"n.csv", head + "+1911,legacy\n", `n.csv:2: public_number: found "+1911", expected`},
 		{"n.csv", head + "+1202555014,legacy\n", `n.csv:2: public_number: found "+1202555014", expected a dialable number; +1202555014 is not a valid number for country code 1`},
@@ -128,19 +128,19 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 		{"n.csv", "public_number,routing_authority,revision\n+12025550143,legacy,x\n", `n.csv:2: revision: found "x", expected a revision from an export`},
 		{"n.csv", "public_number,routing_authority,number_type\n+12025550143,legacy,toll_free\n", "n.csv:2: number_type: found toll_free for +12025550143, expected local or mobile"},
 		{"n.csv", "public_number,routing_authority,number_type\n+18005550143,legacy,local\n", "n.csv:2: number_type: found local for +18005550143, expected toll_free"},
-		{"n.csv", "public_number,routing_authority,number_type,lrn\n+18005550143,legacy,toll_free,+12025550000\n", `n.csv:2: lrn: found "+12025550000" for a toll_free number, expected nothing`},
-		{"n.csv", "public_number,routing_authority,number_type,porting_state\n+18005550143,legacy,toll_free,foc_confirmed\n", "n.csv:2: porting_state: found foc_confirmed for a toll_free number, expected a state"},
+		{"n.csv", "public_number,routing_authority,number_type,lrn\n+18005550143,legacy,toll_free,+12025550000\n", `n.csv:2: lrn: found "+12025550000" for a toll_free number, expected an empty value`},
+		{"n.csv", "public_number,routing_authority,number_type,porting_state\n+18005550143,legacy,toll_free,foc_confirmed\n", "n.csv:2: porting_state: found foc_confirmed for a toll_free number, expected a porting state that is valid"},
 		{"n.csv", "public_number,routing_authority,override\n+12025550143,legacy,block\n", "n.csv:2: override: found block override with no reason or author or expiry (until), expected force_legacy"},
 		{"n.csv", "public_number,routing_authority,override_until\n+12025550143,legacy,\n", "n.csv:2: override: found nothing, but other override columns are present, expected force_legacy"},
 		{"n.csv", "public_number,routing_authority,override,override_until,override_reason,override_author\n+12025550143,legacy,block,tomorrow,r,a\n", `n.csv:2: override_until: found "tomorrow", expected a timestamp such as 2026-03-01T10:00:00Z`},
-		{"n.jsonl", "7\n", `n.jsonl:1: found "7", expected one JSON object`},
+		{"n.jsonl", "7\n", `n.jsonl:1: found "7", expected a JSON object`},
 		{"n.jsonl", `{"public_number": true, "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found true, expected a string"},
-		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy", "loosing_provider": {"a": 1}}`, `n.jsonl:1: found key "loosing_provider", expected losing_provider; say which`},
-		{"n.jsonl", `{"public_number": "+12025550143", "public_number": "+12025550144", "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found it twice, expected it once"},
-		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy"} x`, "n.jsonl:1: found something after the object"},
-		{"n.jsonl", `{"public_number": "+12025550143"`, "n.jsonl:1: found what is no JSON ("},
-		{"n.jsonl", "\n{}", "n.jsonl:2: public_number: found nothing, expected an E.164"},
-		{"n.jsonl", strings.Repeat("x", maxLine+1), "n.jsonl:1: found a longer line, expected at most"},
+		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy", "loosing_provider": {"a": 1}}`, `n.jsonl:1: found key "loosing_provider", expected losing_provider; choose the column with --map`},
+		{"n.jsonl", `{"public_number": "+12025550143", "public_number": "+12025550144", "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found a duplicate key, expected each key once"},
+		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy"} x`, "n.jsonl:1: found extra text after the object"},
+		{"n.jsonl", `{"public_number": "+12025550143"`, "n.jsonl:1: found invalid JSON ("},
+		{"n.jsonl", "\n{}", "n.jsonl:2: public_number: found nothing, expected a dialable E.164"},
+		{"n.jsonl", strings.Repeat("x", maxLine+1), "n.jsonl:1: found a line that is too long, expected at most"},
 	} {
 		_, err := ReadRows(strings.NewReader(c.text), c.name)
 		var all *RowErrors
@@ -200,7 +200,7 @@ func TestImportDoesNotOverwriteWhoWritesMeanwhile(t *testing.T) {
 			}
 			var one, two *ConflictError
 			if !errors.As(sum.Refused[0].Err, &one) || !errors.As(sum.Refused[1].Err, &two) || sum.Refused[0].Line != 3 || sum.Refused[1].Line != 4 ||
-				one.Gone || !two.Gone || !strings.Contains(one.Error(), "somebody else changed the record") || !strings.Contains(two.Error(), "somebody else deleted the record") {
+				one.Gone || !two.Gone || !strings.Contains(one.Error(), "another writer changed the record") || !strings.Contains(two.Error(), "another writer deleted the record") {
 				t.Fatalf("again %v: %v", again, sum.Refused)
 			}
 		}

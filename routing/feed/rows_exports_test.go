@@ -260,7 +260,7 @@ func TestWorkbookConventions(t *testing.T) {
 		{name: "merged heading", numbers: dc1, says: "column 2 (no heading) has a phone number",
 			text: book([][]any{{"DIDs"}, {dc1, "+13035550150"}}, func(f *excelize.File) { _ = f.MergeCell(s, "A1", "B1") })},
 		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2, says: "f:2: warning: struck-through rows are also read (1)"},
-		{name: "struck rich text", numbers: dc1, says: "struck through", text: book(one, func(f *excelize.File) {
+		{name: "struck rich text", numbers: dc1, says: "struck-through", text: book(one, func(f *excelize.File) {
 			_ = f.SetCellRichText(s, "A2", []excelize.RichTextRun{{Text: dc1, Font: &excelize.Font{Strike: true}}})
 		})},
 		{name: "formula", text: book(one, func(f *excelize.File) { _ = f.SetCellFormula(s, "A3", "A2+1") }), says: `f:3: "DID": found a formula without a saved value`},

@@ -125,7 +125,7 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 	}
 	file, err := (&RowReader{Country: "us", Set: []string{"routing_authority=legacy"}}).Read(strings.NewReader(portal), "p.csv")
 	if err != nil || said(file.Rows) != "2 +12025550110 number_type local routing_authority legacy\n" ||
-		!slices.Equal(file.Notes, []string{`p.csv: "phone_number" is public_number, "phone_number_type" is number_type; left out: status, connection_name`}) {
+		!slices.Equal(file.Notes, []string{`p.csv: "phone_number" is public_number, "phone_number_type" is number_type; ignored: status, connection_name`}) {
 		t.Errorf("%v %q\n%s", err, file.Notes, said(file.Rows))
 	}
 	file, err = (&RowReader{Columns: map[string]string{"Main Line": "public_number", "Carrier": "losing_provider", "Phone": ""}, Set: []string{"routing_authority=legacy"}}).
@@ -138,17 +138,17 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 		t.Errorf("%v\n%s", err, said(file.Rows))
 	}
 	file, err = new(RowReader).Read(strings.NewReader("public_number,routing_authority,losing_provider\n+33123456789,legacy,TÃ©lÃ©com\n+33123456788,legacy,Äther\n"), "p.csv")
-	if err != nil || len(file.Notes) != 1 || !strings.Contains(file.Notes[0], `was "Télécom" meant`) {
+	if err != nil || len(file.Notes) != 1 || !strings.Contains(file.Notes[0], `did you mean "Télécom"`) {
 		t.Errorf("%v %q", err, file.Notes)
 	}
 	for text, want := range map[string]string{
-		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; say which`,
+		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; choose the column with --map`,
 		"public_number,routing_authority,DID\n":                                                                  `found columns "public_number" and "DID", which both mean public_number`,
-		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; say which`,
+		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; choose the column with --map`,
 		"public_number,routing_authority,losing_provider\n+33123456789,none,T\xe9":                               `losing_provider: found "T\xe9", which is not UTF-8, expected UTF-8; if the text should read "Té", add --encoding windows-1252`,
-		"{\"public_number\": \"+33123456789\", \"routing_authority\": \"none\", \"losing_provider\": \"T\xe9\"}": `which is not UTF-8, expected UTF-8; where`,
+		"{\"public_number\": \"+33123456789\", \"routing_authority\": \"none\", \"losing_provider\": \"T\xe9\"}": `which is not UTF-8, expected UTF-8; if the text should read`,
 		"+12025550110\n+12025550111\n":                                                                           "found no column public_number, expected a header row with at least public_number",
-		"Phone Number,routing_authority\n123,legacy\n":                                                           `p:2: "Phone Number": found "123", expected an E.164 number`,
+		"Phone Number,routing_authority\n123,legacy\n":                                                           `p:2: "Phone Number": found "123", expected a dialable E.164 number`,
 		"%PDF-1.7":                         "found a PDF, expected the original spreadsheet or CSV file",
 		"\x00\x00\x00\x00\x00\x00\x00\x00": "found binary data",
 		"<html><body>log in</body></html>": "found a web page or XML",
@@ -294,11 +294,11 @@ func TestDatesInFiles(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"3/4/2099 10:00 UTC":  `found "3/4/2099 10:00 UTC", expected a timestamp such as 2026-03-01T10:00:00Z; write 2099-03-04T10:00:00 or 2099-04-03T10:00:00`,
-		"46449.5":             "write 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
-		"2099-03-03 10:00":    "write the IANA name of the place behind it",
-		"2099-07-03T10:00EST": "expected an instant",
-		"soon":                "expected an instant",
+		"3/4/2099 10:00 UTC":  `found "3/4/2099 10:00 UTC", expected a timestamp such as 2026-03-01T10:00:00Z; use 2099-03-04T10:00:00 or 2099-04-03T10:00:00`,
+		"46449.5":             "use 2027-03-03T12:00:00 or 2031-03-04T12:00:00",
+		"2099-03-03 10:00":    "add an IANA time zone",
+		"2099-07-03T10:00EST": "expected a timestamp",
+		"soon":                "expected a timestamp",
 	} {
 		if _, err := ReadRows(strings.NewReader(head+text+",fraud,Anna\n"), "n.csv"); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v\nwant %s", text, err, want)

@@ -219,7 +219,7 @@ func TestABadSnapshotIsNamedAndTheOneBeforeUsed(t *testing.T) {
 	if !f.Restore() || f.table.Len() < 50 {
 		t.Fatalf("%d numbers", f.table.Len())
 	}
-	if !strings.Contains(said.String(), there[1]) || !strings.Contains(said.String(), "torn") {
+	if !strings.Contains(said.String(), there[1]) || !strings.Contains(said.String(), "truncated") {
 		t.Fatal(said.String())
 	}
 }

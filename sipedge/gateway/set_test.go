@@ -169,14 +169,14 @@ func TestCompileTellsEveryMistake(t *testing.T) {
 	list[4].ID = "g0"
 	list[4].Probe.Every = time.Millisecond
 	_, err := k.Compile(list)
-	for _, word := range []string{`gateway "g1": scheme`, `gateway "g2": tls ca`, `gateway "g3": index 0`, "duplicate gateway ID", "probe every 1ms"} {
+	for _, word := range []string{`gateway "g1": unsupported scheme`, `gateway "g2": tls ca`, `gateway "g3": index 0`, "duplicate gateway ID", "probe interval 1ms"} {
 		if err == nil || !strings.Contains(err.Error(), word) {
 			t.Errorf("%q is not in: %v", word, err)
 		}
 	}
 	v4 := gws(Probe{}, "sip:[2001:db8::1]")
 	v4[0].NoIPv6 = true
-	if _, err := k.Compile(v4); err == nil || !strings.Contains(err.Error(), "family") {
+	if _, err := k.Compile(v4); err == nil || !strings.Contains(err.Error(), "uses an IP version") {
 		t.Errorf("an IPv6 gateway behind an IPv4 listener: %v", err)
 	}
 	if k.Set().Len() != 0 {

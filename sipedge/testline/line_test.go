@@ -30,10 +30,10 @@ func TestLineNames(t *testing.T) {
 
 func TestLineNamesAreStrict(t *testing.T) {
 	for name, says := range map[string]string{
-		"": "unknown test line", "milliwat": "there are milliwatt, silence", "echo.": "unknown test line", "echo.milliwatt": "unknown test line",
-		"reject-200": "from 400 to 699", "reject-401": "other than 401", "reject-": "unknown test line", "reject--5": "unknown test line", "reject-00000404": "unknown test line",
-		"announce-302": "from 400 to 699", "echo.reject-404": "repeated test line", "answer-after-0": "from 1 to 180", "answer-after-181": "from 1 to 180",
-		"hangup-after-3601": "from 1 to 3600", "hangup-after-5.hangup-after-6": "repeated test line",
+		"": "unknown test line", "milliwat": "valid names are milliwatt, silence", "echo.": "unknown test line", "echo.milliwatt": "unknown test line",
+		"reject-200": "from 400 to 699", "reject-401": "other than 401", "reject-": "unknown test line", "reject--5": "unknown or repeated test line", "reject-00000404": "unknown test line",
+		"announce-302": "from 400 to 699", "echo.reject-404": "repeated test line", "answer-after-0": "use 1 to 180", "answer-after-181": "use 1 to 180",
+		"hangup-after-3601": "use 1 to 3600", "hangup-after-5.hangup-after-6": "repeated test line",
 		"busy.hangup-after-5": "never answers", "ring.hangup-after-5": "never answers", "ring.answer-after-5": "rings indefinitely", "+12025550100": "unknown test line",
 	} {
 		if _, err := Parse(name); err == nil || !strings.Contains(err.Error(), says) {

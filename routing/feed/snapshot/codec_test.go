@@ -103,7 +103,7 @@ func refusal(file []byte) string {
 func TestTornAnywhereIsRefused(t *testing.T) {
 	file := encoded(t, head(), filled(5000), 12025550001)
 	for _, at := range cuts(file) {
-		if why := refusal(file[:at]); !strings.Contains(why, "torn") {
+		if why := refusal(file[:at]); !strings.Contains(why, "truncated") {
 			t.Fatalf("cut at %d of %d: %q", at, len(file), why)
 		}
 	}
@@ -160,7 +160,7 @@ func TestForeignFilesAreRefusedByName(t *testing.T) {
 		"not a number snapshot":    other.Bytes(),
 		`redis prefix "elsewhere"`: encoded(t, h, filled(3)),
 		"checksum mismatch":        []byte("PK\x03\x04 and whatever comes after it"),
-		"torn":                     nil,
+		"truncated":                nil,
 	} {
 		if why := refusal(file); !strings.Contains(why, want) {
 			t.Errorf("%q does not say %q", why, want)

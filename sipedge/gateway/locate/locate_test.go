@@ -129,7 +129,7 @@ func TestLocalhost(t *testing.T) {
 func TestParseRefuses(t *testing.T) {
 	for uri, word := range map[string]string{
 		"tel:+12025550100":                "scheme",
-		"sips:example.net;transport=udp":  "contradicts",
+		"sips:example.net;transport=udp":  "cannot be used with sips",
 		"sip:example.net;transport=sctp":  "sctp",
 		"sip:a..b":                        "",
 		"sip:" + strings.Repeat("a", 64):  "domain name",
