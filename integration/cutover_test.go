@@ -169,20 +169,26 @@ func (p *party) awaitCutover(edge int, what string, ok func(*admin.Cutover) bool
 // acknowledge takes upon a person whatever lint warns of.
 func (p *party) acknowledge(cutover string) {
 	p.t.Helper()
-	var names []string
 	lab.Until(p.t, patience, "lint to find no error", func() bool { // states reach each edge's table a moment after they are written
 		out, _ := p.labs[0].CutoverctlAs(anna, "lint", cutover, "--json")
 		var l admin.Lint
 		if err := json.Unmarshal([]byte(out), &l); err != nil {
 			p.t.Fatalf("%v\n%s", err, out)
 		}
-		names = nil
+		var names []string
 		for _, f := range l.Findings {
 			names = append(names, f.Name)
 		}
-		return !strings.Contains(out, `"severity": "error"`)
+		if strings.Contains(out, `"severity": "error"`) {
+			return false
+		}
+		// On a busy machine, a finding about an edge's health can appear between the two commands.
+		out, code := p.labs[0].CutoverctlAs(anna, "lint", cutover, "--acknowledge", strings.Join(names, ","), "--because", "a bench")
+		if code != 0 {
+			p.t.Logf("cutoverctl lint --acknowledge: exit code %d\n%s", code, out)
+		}
+		return code == 0
 	})
-	p.does(anna, 0, 0, "lint", cutover, "--acknowledge", strings.Join(names, ","), "--because", "a bench")
 }
 
 // later is an instant that no machine is too slow for: what is armed for it is

@@ -149,7 +149,7 @@ func TestRescueWantsAddresses(t *testing.T) {
 				}
 				c.AckFailure(caller.Want("404"))
 				h.Quiet(time.Minute, s1, l2)
-				h.noted("no rescue_early_disconnect by route speakops-main: " + name)
+				h.noted("skipped rescue_early_disconnect via route speakops-main: " + name)
 			}, rescues("legacy", "{ cps: 5 }", edit...)...)
 		})
 	}
