@@ -17,6 +17,9 @@ type Place struct {
 	Page, Heading, Text string
 
 	own, near map[string]bool // stems in its text, and in what stands around and above it
+	topic     map[string]bool // stems in the description of its page
+	title     []string        // stems of its heading, without stop words
+	defines   []string        // terms in the first cell, if it is a table row
 }
 
 // So many places a search shows, and of one page.
@@ -33,7 +36,7 @@ var alike = [][]string{
 	{"block", "ban", "blacklist", "deny", "refuse"},
 	{"silence", "sound", "audio", "hear", "heard", "mute"},
 	{"undo", "revert", "rollback", "roll"},
-	{"gone", "away", "lost", "silent", "unreachable", "unavailable"},
+	{"gone", "away", "lost", "silent", "unreachable", "unavailable", "down"},
 	{"yesterday", "past", "since"},
 	{"password", "credential", "login"},
 	{"user", "people", "person", "colleague"},
@@ -45,7 +48,7 @@ var alike = [][]string{
 	{"graph", "dashboard", "grafana"},
 	{"docker", "container", "podman"},
 	{"k8s", "kubernetes", "helm"},
-	{"disk", "folder"},
+	{"disk", "folder", "directory"},
 	{"delete", "remove"},
 	{"crash", "panic", "kill"},
 	{"early", "soon"},
@@ -53,11 +56,18 @@ var alike = [][]string{
 	{"ntp", "clock"},
 	{"change", "new"},
 	{"install", "package"},
+	{"force", "override"},
+	{"setup", "add", "connect", "configure"},
+	{"robocaller", "spammer", "caller"},
+	{"retention", "keep", "kept"},
+	{"reject", "rejection", "refuse", "decline"},
+	{"cancel", "canceled", "cancelled"},
+	{"postpone", "pause", "hold", "delay"},
 	{"log", "message", "ladder", "trace"},
 }
 
 // idle are words that say nothing of what is looked for.
-var idle = strings.Fields("a an the and or but of to in on at by for from with is are was do does did how what when where why who which i my me we our you your it its can must should not no be there this that if while up will any one")
+var idle = stemsOf("a an the and or but of to in on at by for from with is are was do does did how what when where why who which i my me we our you your it its can must should not no be there this that if while up will any one may mean")
 
 // stem is a word without its ending, so that "carriers" finds "carrier".
 func stem(w string) string {
@@ -97,9 +107,9 @@ var places = sync.OnceValue(func() (all []Place) {
 		source, _ := files.ReadFile(p.Name + ".md") // a test reads every page
 		heading := ""
 		add := func(texts ...string) {
-			near := setOf(heading, p.Name, p.About)
+			near, topic, title := setOf(heading, p.Name, p.About), setOf(p.About), queryStems(heading)
 			for _, text := range texts {
-				all = append(all, Place{Page: p.Name, Heading: heading, Text: text, own: setOf(text), near: near})
+				all = append(all, Place{Page: p.Name, Heading: heading, Text: text, own: setOf(text), near: near, topic: topic, title: title})
 			}
 		}
 		for n := parsed(source).FirstChild(); n != nil; n = n.NextSibling() {
@@ -118,7 +128,9 @@ var places = sync.OnceValue(func() (all []Place) {
 					for i, cell := range row {
 						cells[i] = plain(cell, source)
 					}
+					terms := strings.Split(cells[0], ", ")
 					add(strings.Join(slices.DeleteFunc(cells, func(s string) bool { return s == "" }), " | "))
+					all[len(all)-1].defines = terms
 				}
 			case *ast.List:
 				for item := n.FirstChild(); item != nil; item = item.NextSibling() {
@@ -148,7 +160,7 @@ func sentences(text string) (list []string) {
 // Find is the places that speak most of what somebody looks for, the best first; whole says
 // whether one of them has all of it.
 func Find(text string) (best []Place, whole bool) {
-	wanted := slices.DeleteFunc(stemsOf(text), func(w string) bool { return slices.Contains(idle, w) })
+	wanted := queryStems(text)
 	type hit struct {
 		at    Place
 		score float64
@@ -167,6 +179,10 @@ func Find(text string) (best []Place, whole bool) {
 				h.score += strength * weights[i]
 			}
 		}
+		h.score *= 1 + p.titleMatch(wanted)
+		if h.has == len(wanted) && p.isDefinition(text) {
+			h.score *= 2
+		}
 		if h.has > 0 {
 			hits = append(hits, h)
 		}
@@ -181,9 +197,38 @@ func Find(text string) (best []Place, whole bool) {
 	return best, slices.ContainsFunc(hits, func(h hit) bool { return h.has == len(wanted) })
 }
 
+// queryStems returns the stems of a query without its stop words. An acronym such as DID is
+// not a stop word, and neither is the only word of a query.
+func queryStems(query string) (stems []string) {
+	words := strings.Fields(query)
+	for _, word := range words {
+		keep := len(words) == 1 || len(word) > 1 && word == strings.ToUpper(word)
+		stems = append(stems, slices.DeleteFunc(stemsOf(word), func(w string) bool { return !keep && slices.Contains(idle, w) })...)
+	}
+	return stems
+}
+
+// titleMatch returns how closely a query matches p's heading, from 0 (no word in common) to 1
+// (the same words). Headings name tasks, so a close match is usually the answer.
+func (p *Place) titleMatch(query []string) float64 {
+	shared := 0
+	for _, w := range query {
+		if slices.Contains(p.title, w) {
+			shared++
+		}
+	}
+	return float64(shared*shared) / float64(max(1, len(query)*len(p.title)))
+}
+
+// isDefinition reports whether p is the table row for exactly the term in a query.
+func (p *Place) isDefinition(query string) bool {
+	return slices.ContainsFunc(p.defines, func(term string) bool { return slices.Equal(stemsOf(term), queryStems(query)) })
+}
+
 // has says how well a place speaks of a word: by itself more than by what stands around it, and
 // by the same word more than by one that means much the same.
 func (p *Place) has(word string) float64 {
+	// The page's topic only breaks ties.
 	score := func(in map[string]bool, same, much float64) float64 {
 		switch {
 		case in[word]:
@@ -193,7 +238,7 @@ func (p *Place) has(word string) float64 {
 		}
 		return 0
 	}
-	return score(p.own, 3, 2) + score(p.near, 2, 1)
+	return score(p.own, 3, 2) + score(p.near, 2, 1) + score(p.topic, 0.1, 0)
 }
 
 // rarity is more for a word that few places have.
@@ -208,13 +253,16 @@ func rarity(word string) float64 {
 }
 
 // others are the words that mean much the same.
-func others(word string) (list []string) {
+func others(word string) []string { return synonyms()[word] }
+
+// synonyms maps each stem in alike to the stems of its groups.
+var synonyms = sync.OnceValue(func() map[string][]string {
+	all := map[string][]string{}
 	for _, group := range alike {
-		if slices.ContainsFunc(group, func(w string) bool { return stem(w) == word }) {
-			for _, w := range group {
-				list = append(list, stem(w))
-			}
+		stems := stemsOf(strings.Join(group, " "))
+		for _, w := range stems {
+			all[w] = append(all[w], stems...)
 		}
 	}
-	return list
-}
+	return all
+})
