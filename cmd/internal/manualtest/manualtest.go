@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	comment = regexp.MustCompile(`\s+#.*$`)
+	comment = regexp.MustCompile(`\s+[#<].*$`) // or a redirection
 	word    = regexp.MustCompile(`"[^"]*"|'[^']*'|[^\s"']+`)
 	unknown = regexp.MustCompile(`unexpected argument|unknown flag`)
 )
