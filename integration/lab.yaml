@@ -67,6 +67,7 @@ cutover: { init: auto } # this edge may start a chain on a Redis that never had 
 limits:
   per_number: { cps: 0, concurrent: 0 } # 0: no limit
   per_source: { cps: 0 } # testers send broken messages by the thousand
+  overload: { target_queue_delay: 10s } # a busy test machine is not an overloaded edge
 
 admin:
   listen: "127.0.0.1:8080"

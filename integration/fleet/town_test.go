@@ -98,7 +98,7 @@ func openTown(t testing.TB, count, orders int) *town {
 func (w *town) configure(sentinel string) {
 	tokens := fmt.Sprintf("  insecure: true\n  tokens:\n    - { name: ops-anna, role: operator, hash: %q }\n    - { name: ops-bo, role: approver, hash: %q }\n",
 		admin.Hash(anna), admin.Hash(bo))
-	first := lab.NewOn(w.t, w.redis[0],
+	first := lab.NewOn(w.t, w.redis[0], lab.DefaultOverload,
 		lab.Edit{Old: "  listen: \"127.0.0.1:8080\"\n", New: "  listen: \"0.0.0.0:8080\"\n" + tokens},
 		lab.Edit{Old: "  mode: standalone\n  addresses: [ \"127.0.0.1:6379\" ]\n  prefix: lab\n",
 			New: "  mode: sentinel\n  sentinel_master: numbers\n  addresses: [ \"" + sentinel + "\" ]\n  prefix: lab\n  writer: { username: default, password: \"${SIPEDGE_LAB_KEY}\" }\n"},

@@ -67,7 +67,7 @@ const legacy = "      - { id: legacy-b, uri: \"sip:127.0.0.1:5071\", priority: 2
 
 func besieged(t *testing.T, f *field) *field {
 	t.Helper()
-	f.Lab = lab.New(t,
+	f.Lab = lab.New(t, lab.DefaultOverload,
 		lab.Edit{Old: `    sources: [ "127.0.0.0/8" ]`, New: `    sources: [ "127.0.0.1" ]`},
 		lab.Edit{Old: "routes:\n", New: "  - { id: neighbor, profile: generic, sources: [ \"" + neighbor + "\" ], default_country: US, trust: { test_override: true } }\nroutes:\n"},
 		lab.Edit{Old: "ports: 30000-30998", New: "ports: 31000-31099"},

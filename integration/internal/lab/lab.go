@@ -88,6 +88,10 @@ func (l *Lab) For(t testing.TB) *Lab {
 // Edit is one change to the configuration text.
 type Edit struct{ Old, New string }
 
+// DefaultOverload restores the default overload control, which lab.yaml relaxes so that a busy
+// machine does not shed the calls of unrelated tests.
+var DefaultOverload = Edit{Old: "  overload: { target_queue_delay: 10s }", New: ""}
+
 // Edit changes the configuration of edges started or reloaded from now on.
 func (l *Lab) Edit(old, text string) {
 	l.T.Helper()
