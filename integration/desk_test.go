@@ -54,7 +54,7 @@ func TestDesk(t *testing.T) {
 
 	// The very Decide: what explain foretells is what a call then meets.
 	out := ctl("viv", 0, "route legacy via=legacy-a,legacy-b because=port_pending", "explain", legacyNumber, "--trunk", "qa")
-	for _, step := range []string{"trunk ", "ready ", "number ", "override ", "record ", "route ", "decision ", "Changing this result requires a cutover"} {
+	for _, step := range []string{"trunk ", "ready ", "number ", "override ", "record ", "route ", "decision ", "To change this result, plan a cutover"} {
 		if !strings.Contains(out, step) {
 			t.Errorf("explain does not tell of %q\n%s", step, out)
 		}
