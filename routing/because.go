@@ -36,6 +36,7 @@ const (
 	OverrideBlock         Because = "override_block"
 	OverrideForceLegacy   Because = "override_force_legacy"
 	OverrideForceSpeakOps Because = "override_force_speakops"
+	Emergency             Because = "emergency"               // an emergency switch
 	TestOverride          Because = "test_override"           // a trusted test trunk chose the side
 	LoopGuard             Because = "loop_guard"              // our own legacy leg came back
 	PSAP                  Because = "psap"                    // an emergency call-back passes a block or a dispute, and may use either side
@@ -59,6 +60,6 @@ func Reasons() []Because {
 		SnappedBackTo, RecordOverState, NoAuthority, BeforeCut, Cut,
 		RolledBack, ClockUncertain, ClockTooWide, RevisionUnresolved, SettledOverRecord, OverrideBlock, OverrideForceLegacy,
 		OverrideForceSpeakOps, TestOverride, LoopGuard, PSAP, RescueEarlyDisconnect,
-		FallbackAfterCut, NoRoute, WrongRoute, PSTNComesBack, DestinationRefused, DestinationLoop,
+		FallbackAfterCut, NoRoute, WrongRoute, PSTNComesBack, DestinationRefused, DestinationLoop, Emergency,
 	}
 }

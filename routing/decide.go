@@ -106,7 +106,7 @@ func (q *question) holder(call *Call) {
 	case passes:
 		q.t.psap() // whoever holds the number takes it, no test trunk's choice
 		forced = AuthorityNone
-	case kind == OverrideNone:
+	case kind == OverrideNone, schedule.Emergency != AuthorityNone && kind != Block:
 	case !sure && (forced == AuthorityNone || kind == Block):
 		q.wait(edge)
 		return
@@ -118,6 +118,9 @@ func (q *question) holder(call *Call) {
 	switch {
 	case forced != AuthorityNone:
 		c.authority, c.because, c.forced = forced, TestOverride, true
+	case schedule.Emergency != AuthorityNone:
+		c.authority, c.because, c.forced = schedule.Emergency, Emergency, true
+		q.t.emergency(c.authority)
 	case kind == ForceLegacy:
 		c.authority, c.because, c.forced = Legacy, OverrideForceLegacy, true
 	case kind == ForceSpeakOps:
@@ -171,6 +174,10 @@ func (q *question) scheduled(s Schedule, psap bool) {
 	}
 	disputed := s.disputes(q.at, c.authority, record)
 	q.t.prepared(s, disputed)
+	if s.mayHaveChanged(q.number) {
+		disputed = true
+		q.t.standby()
+	}
 	switch {
 	case disputed && psap && c.authority != AuthorityNone:
 		c.because = PSAP // RFC 7090: either side will do, nobody will not

@@ -74,7 +74,7 @@ var reasons = map[Because]string{
 	ClockUncertain: "hold", ClockTooWide: "refuse retry_elsewhere",
 	RevisionUnresolved: "refuse retry_elsewhere", SettledOverRecord: "route|refuse not_ours",
 	OverrideBlock: "refuse blocked", OverrideForceLegacy: "route", OverrideForceSpeakOps: "route",
-	TestOverride: "route", LoopGuard: "route|refuse loop", PSAP: "route",
+	Emergency: "route", TestOverride: "route", LoopGuard: "route|refuse loop", PSAP: "route",
 	NoRoute: "refuse retry_elsewhere", WrongRoute: "refuse retry_elsewhere", PSTNComesBack: "refuse loop",
 	DestinationRefused: "refuse retry_elsewhere", DestinationLoop: "refuse loop",
 }

@@ -93,6 +93,18 @@ func (o *Override) span() string {
 	return "[" + clock(o.From) + ", " + clock(o.Until) + ")"
 }
 
+func (t *trace) emergency(side RoutingAuthority) {
+	if t != nil {
+		t.say("emergency", "an emergency switch routes it to %s", side)
+	}
+}
+
+func (t *trace) standby() {
+	if t != nil {
+		t.say("standby", "this edge left the fleet and cannot reach a member, so it may have missed a cutover of this number")
+	}
+}
+
 func (t *trace) psap() {
 	if t != nil {
 		t.say("psap", "an emergency callback bypasses the block")

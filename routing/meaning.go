@@ -32,6 +32,7 @@ var meanings = map[Because]string{
 	OverrideBlock:         "an override blocks it",
 	OverrideForceLegacy:   "an override forces it to legacy",
 	OverrideForceSpeakOps: "an override forces it to SpeakOps",
+	Emergency:             "an emergency switch selects this side",
 	TestOverride:          "the caller selected this side with X-SpeakOps-Route",
 	LoopGuard:             "the call looped back to the edge",
 	PSAP:                  "the call is an emergency callback",

@@ -93,6 +93,7 @@ var otherwise = map[Because]string{
 	OverrideBlock:         "remove the override",
 	OverrideForceLegacy:   "remove the override",
 	OverrideForceSpeakOps: "remove the override",
+	Emergency:             "end the emergency switch (cutoverctl emergency --end)",
 	TestOverride:          "call without the test override",
 	LoopGuard:             "set a customer_assignment so that SpeakOps can accept looped calls, and use a legacy target that does not loop back",
 	PSAP:                  "place a regular call instead of an emergency callback",

@@ -12,6 +12,18 @@ type Schedule struct {
 	Open     bool
 	Prepared *Timeline
 	Floor    Floor
+	// Stale is true on an edge that the fleet does not wait for, while it has no current copy of
+	// the revisions.
+	Stale bool
+	// Emergency is the side that an emergency switch selects, or AuthorityNone.
+	Emergency RoutingAuthority
+}
+
+// mayHaveChanged reports whether a revision that a stale edge has missed could concern n: the
+// number was in a cutover, or its port is far enough along for one.
+func (s Schedule) mayHaveChanged(n Brief) bool {
+	state := n.PortingState()
+	return s.Stale && (s.Committed != nil || s.Open || state.trait().rescue || state == SnapbackPending || state == PortOutPending)
 }
 
 // Floor is what came out of a cutover that is over. No record may contradict

@@ -107,7 +107,7 @@ func (s *story) line(line string) (string, error) {
 	}
 	facts := map[string]func([]string) error{
 		"number": s.number, "override": s.override, "cutover": s.cutover, "prepared": s.prepared, "outcome": s.outcome, "settled": s.settled, "route": s.route,
-		"default": s.fallback, "dark": s.health, "alive": s.health, "table": s.table, "clock": s.clock, "forget": s.forget,
+		"default": s.fallback, "dark": s.health, "alive": s.health, "table": s.table, "clock": s.clock, "forget": s.forget, "emergency": s.emergency,
 	}
 	if fact := facts[f[0]]; fact != nil {
 		return line, fact(f)
@@ -269,6 +269,14 @@ func (s *story) override(f []string) error {
 		}
 	}
 	return s.put(n)
+}
+
+// emergency AUTHORITY
+func (s *story) emergency(f []string) (err error) {
+	schedule := s.schedules[s.last]
+	schedule.Emergency, err = ParseRoutingAuthority(f[1])
+	s.schedules[s.last] = schedule
+	return err
 }
 
 // cutover NAME revision=N AUTHORITY (until INSTANT then AUTHORITY)*
