@@ -120,7 +120,7 @@ func (w *world) sync(n *node) {
 	}
 	k := *n.unsynced
 	if !w.healing && w.die.IntN(16) == 0 {
-		w.step(n, JournalFailed{k.Seq, "no space left"})
+		w.step(n, JournalFailed{Seq: k.Seq, Reason: "no space left"})
 		return
 	}
 	n.unsynced = nil

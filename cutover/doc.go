@@ -39,5 +39,10 @@
 //  10. An edge learns the outcome of a prepared revision only from a store that names it, and
 //     acts on it when it is durable.
 //  11. An edge that has seen a generation refuses all lower ones for ever.
-//  12. An edge takes calls only while it is a member of its committed revision.
+//  12. An edge takes calls only while it is a member of its committed revision, or on standby.
+//  13. An edge goes on standby, durably, before it lets itself be declared off at a clean stop. It
+//     then routes a cutover's numbers only by a copy of what a member had in force less than
+//     Fleet.Guard ago.
+//  14. A running edge is declared off only after it has been fenced: it has journaled that it takes
+//     no more calls. One that cannot be reached is presumed stopped, by an operator or by a majority.
 package cutover

@@ -101,10 +101,11 @@ type Disagrees struct {
 type Journaled struct{ Seq uint64 }
 
 // JournalFailed answers Keep: the entry may or may not be on the disk. The same Keep follows
-// at the next answer of the store.
+// at the next answer of the store, unless the entry is a prepared revision and Absent.
 type JournalFailed struct {
 	Seq    uint64
 	Reason string
+	Absent bool // the entry is certainly not on the disk
 }
 
 // Leave asks the edge to leave the fleet for good. It takes no INVITE from then on.

@@ -148,10 +148,18 @@ func (b Barrier) Verdict(now time.Time) (Verdict, Blocked) {
 // missingReports names the members that have not reported: those of the store's committed
 // revision and of every revision in a report, without those that are off. Any of them may
 // have answered calls by a revision that nobody else knows.
+//
+// Revisions below the latest committed one do not count. A member of theirs that it lacks was off
+// when it was removed, even if the store has lost that, and may be gone for good.
 func (b Barrier) missingReports() Blocked {
-	need := map[MemberID]RevisionID{}
+	need, latest := map[MemberID]RevisionID{}, b.Committed.number()
+	for m, r := range b.Reports {
+		if r.Committed.Has(m) {
+			latest = max(latest, r.Committed.Number)
+		}
+	}
 	add := func(r *Revision) {
-		if r == nil {
+		if r == nil || r.Number < latest {
 			return
 		}
 		for _, m := range r.Members {

@@ -106,7 +106,7 @@ func TestRule08WhatIsNotPrepared(t *testing.T) {
 	}
 	e, out := e.Step(Ready{x.ID}, at)
 	keep, _ := first[Keep](out)
-	e, out = e.Step(JournalFailed{keep.Seq, "no space left"}, at)
+	e, out = e.Step(JournalFailed{Seq: keep.Seq, Reason: "no space left"}, at)
 	if kinds(out) != "Refuse" {
 		t.Errorf("the disk is full: %s", kinds(out))
 	}
@@ -251,7 +251,7 @@ func TestRule05WhoIsOffTakesNoCallsEvenWithoutADisk(t *testing.T) {
 	if !said || p.Serving || e.Serves() {
 		t.Fatalf("declared off, and it serves: %s", kinds(out))
 	}
-	e, _ = e.Step(JournalFailed{keep.Seq, "no space left"}, routing.Exactly(noon))
+	e, _ = e.Step(JournalFailed{Seq: keep.Seq, Reason: "no space left"}, routing.Exactly(noon))
 	if e, out = e.Step(seen, routing.Exactly(noon)); kinds(out) != "Keep" || e.Serves() {
 		t.Errorf("with a full disk: %s, serves %t", kinds(out), e.Serves())
 	}

@@ -302,11 +302,19 @@ func (e Edge) onJournalFailed(ev JournalFailed) (Edge, []Effect) {
 	if e.writing == nil || ev.Seq != e.seq {
 		return e, nil
 	}
-	e.failed = true
-	if e.writing.Kind == KindPrepared {
-		return e, []Effect{Refuse{e.writing.Revision.ID, "journal: " + ev.Reason}}
+	if e.failed = true; e.writing.Kind != KindPrepared {
+		return e, nil
 	}
-	return e, nil
+	refuse := Refuse{e.writing.Revision.ID, "journal: " + ev.Reason}
+	if !ev.Absent {
+		return e, []Effect{refuse}
+	}
+	// No acknowledgment and no report can come from this entry, so the revision is not prepared here.
+	if e.Pair.Prepared = nil; e.writing.Base != nil {
+		e.Pair.Committed = nil // a joining edge knew it only from the store
+	}
+	e.writing, e.failed = nil, false
+	return e, []Effect{e.publish(), refuse}
 }
 
 // onLeave stops taking calls at once, and journals that as soon as the disk is free.
