@@ -120,6 +120,7 @@ func (c *checker) timing() {
 	c.shorter("cutover.guard", "cutover.lead", e.Cutover.Guard, e.Cutover.Lead, "edges cannot acknowledge a change in time")
 	c.enum("cutover.init", e.Cutover.Init, "explicit", "auto")
 	c.enum("cutover.preflight", e.Cutover.Preflight, "page", "hold")
+	c.peers()
 	for i, name := range e.Cutover.AcceptedWarnings { // those that describe a site, not one port
 		c.enum(fmt.Sprintf("cutover.accepted_warnings[%d]", i), name, "no_replica", "no_rollback_plan", "no_way_back", "checklist_open", "foc_on_weekend", "window_long", "destination_missing")
 	}

@@ -22,7 +22,7 @@ func Default() *Edge {
 		Clock:   Clock{MaxError: 250 * time.Millisecond, SampleEvery: time.Second, MaxHeld: 5000},
 		Cutover: Cutover{
 			Lead: 3 * time.Second, Guard: time.Second, Init: "explicit",
-			PrepareTimeout: 5 * time.Second, SettleGrace: 24 * time.Hour, RequireSecondPerson: true, Preflight: "page",
+			PrepareTimeout: 5 * time.Second, SettleGrace: 24 * time.Hour, RequireSecondPerson: true, Preflight: "page", SilentEdge: "wait",
 		},
 		Carriers: Carriers{Poll: 5 * time.Minute},
 		Lookups:  Lookups{Poll: 30 * time.Second, Recheck: 24 * time.Hour, Quiet: 30 * time.Minute, PerOrder: 100},

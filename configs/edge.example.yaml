@@ -15,6 +15,7 @@ edge:
   # move it to the front, and remove the old key after limits.max_call_duration.
   token_keys: [ "file:/etc/sipedge/token.key" ]   # no default; without a key, calls do not survive a restart
   drain_timeout: 30s                  # how long to wait after SIGTERM for calls that are still being set up
+  # peer_listen: "10.0.0.5:8079"      # where other edges reach this one directly (default: admin.listen)
 
 sip:
   listen:                             # required
@@ -236,6 +237,7 @@ cutover:
   # override_max: 24h                 # a longer override requires a second person's approval; default: no limit
   require_second_person: true         # the author of a plan cannot approve it
   preflight: page                     # what to do if the new side is down a minute before a flip: page, or hold (which also pages)
+  silent_edge: wait                   # what to do about an edge that stops responding: wait for an operator, or remove it
   accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,
                                       # checklist_open, foc_on_weekend, window_long, destination_missing
   # test_trunk: qa                    # the trunk that rehearsals use to call each side; default: no test calls

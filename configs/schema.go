@@ -35,10 +35,11 @@ type Edge struct {
 
 // Identity names the edge and where it keeps its files.
 type Identity struct {
-	ID           string        `yaml:"id"`
-	DataDir      string        `yaml:"data_dir"`
-	TokenKeys    []Secret      `yaml:"token_keys"` // 32 bytes each (raw, hex or base64); the first seals, all open
-	DrainTimeout time.Duration `yaml:"drain_timeout"`
+	ID           string         `yaml:"id"`
+	DataDir      string         `yaml:"data_dir"`
+	TokenKeys    []Secret       `yaml:"token_keys"` // 32 bytes each (raw, hex or base64); the first seals, all open
+	DrainTimeout time.Duration  `yaml:"drain_timeout"`
+	PeerListen   netip.AddrPort `yaml:"peer_listen"` // for other edges; unset: they use admin.listen
 }
 
 // SIP is the signalling side.

@@ -44,6 +44,7 @@ type Cutover struct {
 	SettleGrace         time.Duration `yaml:"settle_grace"`
 	RequireSecondPerson bool          `yaml:"require_second_person"`
 	Preflight           string        `yaml:"preflight"`         // page, hold
+	SilentEdge          string        `yaml:"silent_edge"`       // wait, remove
 	AcceptedWarnings    []string      `yaml:"accepted_warnings"` // lint warnings that no cutover has to accept
 	Webhooks            []Webhook     `yaml:"webhooks"`
 	OverrideMax         time.Duration `yaml:"override_max"` // a longer override needs approval; 0: no limit

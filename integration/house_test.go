@@ -26,12 +26,12 @@ var floors = [][]string{
 	{"configs/formats", "routing/e164", "routing/internal/sheet", "configs/document"},
 	{"routing", "sipedge/internal/rawudp"},
 	{"sipedge/call", "sipedge/message", "sipedge/profile", "sipedge/challenge", "ratelimit", "cutover", "cutover/portout", "sipedge/media/quality", "sipedge/media/sdp", "sipedge/media/sound", "sipedge/testline", "sipedge/internal/rewrite"},
-	{"sipedge/media", "sipedge/testcall", "sipedge/transport", "sipedge/gateway", "sipedge/observe", "sipedge/records", "cutover/internal/atomicfile", "cutover/internal/webhook", "cutover/internal/email", "cutover/internal/statuspage"},
+	{"sipedge/media", "sipedge/testcall", "sipedge/transport", "sipedge/gateway", "sipedge/observe", "sipedge/records", "cutover/internal/atomicfile", "cutover/internal/webhook", "cutover/internal/email", "cutover/internal/statuspage", "cutover/internal/peer", "cutover/internal/reserve"},
 	{"sipedge/admin", "routing/feed", "ratelimit/shared", "cutover/clock", "cutover/ledger", "cutover/internal/carrier/fetch", "configs"},
 	{"cutover/runner", "sipedge/admin/brief", "sipedge/internal/console"},
 	{"cutover/internal/docstore"},
-	{"cutover/internal/orders"},
-	{"cutover/internal/change"},
+	{"cutover/internal/orders", "cutover/internal/membership"},
+	{"cutover/internal/change", "cutover/internal/emergency"},
 	{"cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor", "cutover/internal/lookup"},
 	{"cutover/runner/office"},
 	{"sipedge"},
@@ -44,7 +44,8 @@ var quietPackages = []string{"routing", "routing/e164", "routing/internal/sheet"
 
 // Rooms of quiet packages that talk to Redis, the disk or the clock.
 var outerRooms = []string{"routing/feed", "ratelimit/shared", "cutover/clock", "cutover/ledger", "cutover/runner", "cutover/internal/atomicfile", "cutover/internal/webhook", "cutover/internal/email", "cutover/internal/statuspage", "cutover/internal/carrier/fetch",
-	"cutover/internal/docstore", "cutover/internal/orders", "cutover/internal/change", "cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor", "cutover/internal/lookup"}
+	"cutover/internal/docstore", "cutover/internal/orders", "cutover/internal/change", "cutover/internal/batch", "cutover/internal/carriersync", "cutover/internal/portouts", "cutover/internal/monitor", "cutover/internal/lookup",
+	"cutover/internal/peer", "cutover/internal/reserve", "cutover/internal/membership", "cutover/internal/emergency"}
 
 // What a quiet package does not import, and why.
 var loud = map[string]string{

@@ -38,12 +38,12 @@ func (c *acting) run(ctx context.Context, d *desk, action, at string) error {
 		return err
 	}
 	as := admin.Acting{Digest: p.Digest, Reason: c.Reason}
-	var x admin.Changed
-	if action == "move" {
-		x, err = edge.Move(ctx, id, admin.Moving{Acting: as, At: at})
-	} else {
-		x, err = edge.Act(ctx, id, action, as)
-	}
+	x, err := retryChange(ctx, d, func() (admin.Changed, error) {
+		if action == "move" {
+			return edge.Move(ctx, id, admin.Moving{Acting: as, At: at})
+		}
+		return edge.Act(ctx, id, action, as)
+	})
 	if err != nil {
 		return err
 	}
@@ -116,6 +116,8 @@ func drawChanged(p *paper, x *admin.Changed) {
 	if x.Replicas != "" {
 		p.line("  replicated to %s Redis replicas", p.in(plain, x.Replicas))
 	}
-	p.line("")
-	drawCutover(p, &x.Cutover)
+	if x.Cutover.Phase != "" { // Redis may have failed right after the change
+		p.line("")
+		drawCutover(p, &x.Cutover)
+	}
 }

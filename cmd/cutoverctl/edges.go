@@ -62,6 +62,10 @@ func standing(e *admin.FleetEdge) cell {
 	switch {
 	case e.Off:
 		return cell{"declared off", faint}
+	case e.Standby && e.Ready:
+		return cell{"standby", wary}
+	case e.Disk != "" && e.Member && e.Ready:
+		return cell{"ready, but " + e.Disk, bad}
 	case !e.Member:
 		return cell{"not a member", wary}
 	case !e.Ready:

@@ -94,8 +94,11 @@ func (c *journalVerifyCmd) Run(ctx context.Context, d *desk) error {
 		for _, l := range v.Lost {
 			p.line("%s", p.in(wary, "lost in a Redis failover: "+l))
 		}
+		for _, gap := range v.Gaps {
+			p.line("%s", p.in(wary, "incomplete: "+gap))
+		}
 		switch {
-		case len(v.Breaks) > 0:
+		case len(v.Breaks) > 0, len(v.Gaps) > 0:
 		case v.Whole:
 			p.line("%s", p.in(good, "intact: all hashes are valid and no entries are missing"))
 		default:

@@ -81,6 +81,7 @@ type commands struct {
 	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Ask the carrier to activate a cutover's numbers. The cutover flips on activation."`
 	Flip       flipCmd       `cmd:"" group:"Cutovers" help:"Flip armed cutovers now."`
 	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Route calls back to the previous side. Requires approval."`
+	Emergency  emergencyCmd  `cmd:"" group:"Cutovers" help:"Route calls to one side immediately, even while Redis or an edge is down."`
 	Store      storeCmd      `cmd:"" group:"Cutovers" help:"Show or initialize the cutover state in Redis."`
 	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"List, verify or export the audit journal."`
 	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Add a note to a cutover, or list its notes."`

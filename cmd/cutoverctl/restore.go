@@ -64,6 +64,9 @@ func (c *restoreCmd) Run(ctx context.Context, d *desk) error {
 	if err := r.run(ctx); err != nil {
 		return fmt.Errorf("%w; run the same command again to resume the restore", err)
 	}
+	if err := r.journal(ctx); err != nil {
+		return fmt.Errorf("numbers and orders are restored, but the journal is not: %w; run the same command again", err)
+	}
 	if err := r.history(ctx); err != nil {
 		return fmt.Errorf("restored everything except the number history: %w; run the same command again against an edge that runs this release", err)
 	}
@@ -89,6 +92,7 @@ type restoring struct {
 	Written   int                     `json:"numbers_written"`
 	Kept      int                     `json:"numbers_kept"`
 	History   int                     `json:"history_entries"`
+	Journal   int                     `json:"journal_entries"`
 	Documents admin.RestoredDocuments `json:"documents"`
 	Differ    []admin.DifferentSide   `json:"differ"`
 	NotReady  string                  `json:"not_ready,omitempty"`
@@ -211,7 +215,7 @@ func (r *restoring) documents(ctx context.Context) error {
 		}
 	}
 	for _, one := range r.b.Documents {
-		next.Documents, size = append(next.Documents, admin.RestoringDocument{Kind: one.Kind, ID: one.ID, Bytes: one.Bytes}), size+len(one.Bytes)
+		next.Documents, size = append(next.Documents, admin.RestoringDocument{Kind: one.Kind, ID: one.ID, Bytes: one.Bytes, Revision: one.Revision}), size+len(one.Bytes)
 		if size > restoreBytes {
 			if err := send(); err != nil {
 				return err
@@ -256,6 +260,9 @@ const mostDiffering = 100
 
 func (r *restoring) drawOutcome(p *paper) {
 	p.line("%s written, %d newer kept; %s written, %d kept", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
+	if r.Journal > 0 {
+		p.line("journal entries restored: %d", r.Journal)
+	}
 	if r.History > 0 {
 		p.line("%s added to the number history", count(r.History, "change"))
 	}

@@ -167,6 +167,9 @@ func (c *initCmd) beside() (map[string][]byte, error) {
 	change := []string{c.Like, c.Dir, "id: " + like.Edge.ID + "\n", "id: " + c.Edge + "\n"}
 	if c.Listen.IsValid() {
 		change = append(change, like.SIP.Listen[0].Address.String(), c.Listen.String())
+		if at := like.Edge.PeerListen; at.IsValid() {
+			change = append(change, at.String(), c.PeerListen().String())
+		}
 		change = append(change, moveTestTrunk(like, c.Listen.Addr())...)
 	}
 	if c.Admin.IsValid() {
@@ -208,6 +211,12 @@ func (c *initCmd) apart(like *configs.Edge) {
 			c.Admin = netip.AddrPortFrom(free, admin.Port())
 		}
 	}
+}
+
+// PeerListen returns the edge.peer_listen of a new edge: its SIP address, and the port below the
+// admin API's.
+func (c *initCmd) PeerListen() netip.AddrPort {
+	return netip.AddrPortFrom(c.Listen.Addr(), cmp.Or(c.Admin.Port(), 8080)-1)
 }
 
 func secret() []byte {

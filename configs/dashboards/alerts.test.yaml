@@ -240,3 +240,17 @@ tests:
             exp_annotations:
               summary: "e1: trunk t has no calls, but had traffic at this time yesterday"
               action: "Run cutoverctl calls --trunk t to check for rejected calls, and cutoverctl limits to check for traffic from unknown sources."
+
+  # An emergency switch is in effect from the second minute to the fourth.
+  - interval: 15s
+    input_series:
+      - { series: 'sipedge_emergency_numbers{instance="e1"}', values: "0x7 40x8 0x20" }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SipedgeEmergencySwitch
+        exp_alerts:
+          - exp_labels: { severity: page, instance: e1 }
+            exp_annotations:
+              summary: "An emergency switch reroutes 40 numbers on e1"
+              action: "Run cutoverctl emergency to see when it expires. Roll back or fix the other side before then."
+      - { eval_time: 7m, alertname: SipedgeEmergencySwitch, exp_alerts: [] }

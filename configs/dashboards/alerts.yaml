@@ -143,6 +143,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not ready for a cutover that flips in {{ $value | humanizeDuration }}"
           action: "Run cutoverctl edges to see the problem. Fix it, or move or cancel the cutover before the flip."
+      - alert: SipedgeEmergencySwitch
+        expr: sipedge_emergency_numbers > 0
+        labels: { severity: page }
+        annotations:
+          summary: "An emergency switch reroutes {{ $value }} numbers on {{ $labels.instance }}"
+          action: "Run cutoverctl emergency to see when it expires. Roll back or fix the other side before then."
       - alert: SipedgeRevisionUnresolved
         expr: sipedge_fleet_unresolved == 1
         for: 1m

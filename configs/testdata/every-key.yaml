@@ -1,5 +1,5 @@
 # Every key that edge.example.yaml leaves to a comment.
-edge: { id: edge-1 }
+edge: { id: edge-1, peer_listen: "10.0.0.5:8079" }
 sip:
   listen:
     - { transport: udp, address: "192.0.2.1:5060" }
@@ -36,7 +36,7 @@ routes:
         egress: { trace: true, tls: { cert: /good.crt, key: "file:/good.key", server_name: gw.example.net, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] } }
   - { id: testlines, authority: speakops, builtin: testline }
 defaults: { legacy: legacy-main, speakops: testlines }
-cutover: { lead: 3s, guard: 1s, init: auto, prepare_timeout: 5s, settle_grace: 24h, override_max: 24h, require_second_person: false, preflight: hold, accepted_warnings: [ no_replica ], test_trunk: anchored,
+cutover: { lead: 3s, guard: 1s, init: auto, prepare_timeout: 5s, settle_grace: 24h, override_max: 24h, require_second_person: false, preflight: hold, silent_edge: remove, accepted_warnings: [ no_replica ], test_trunk: anchored,
            test_carrier: { name: acme, uri: "sip:sip.carrier.example;transport=tls", username: acme, password: "file:/webhook.secret", callers: [ "+12025550199" ],
                            tls: { ca: /good.crt, cert: /good.crt, key: "file:/good.key", server_name: sip.carrier.example, cipher_suites: [ TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 ] } },
            webhooks: [ { url: "https://ops.example.com/hook", secret: "file:/webhook.secret" } ] }

@@ -23,6 +23,7 @@ func init() {
 	exceptions = map[string]func(*Auditor, *Decision) (string, bool){
 		string(routing.OverrideForceLegacy):   overridden(routing.Legacy),
 		string(routing.OverrideForceSpeakOps): overridden(routing.SpeakOps),
+		string(routing.Emergency):             emergency,
 		string(routing.TestOverride):          testOverride,
 		becauseTestLine:                       testLine,
 		string(routing.LoopGuard):             loopGuard,

@@ -116,8 +116,8 @@ func (a *Auditor) byHolder() {
 		a.totals.ByHolder++
 		holds, sure := t.line.During(d.Interval)
 		if !sure || holds.String() != d.Authority {
-			a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within %s (%s), but the journal shows that %s had routing authority%s", d.Number, d.Authority,
-				span(d.Interval), d.Because, holds, map[bool]string{false: " until a flip within that interval"}[sure])
+			a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within %s (%s), but the journal shows that %s had routing authority%s%s", d.Number, d.Authority,
+				span(d.Interval), d.Because, holds, map[bool]string{false: " until a flip within that interval"}[sure], a.chain.removalNote(d))
 			continue
 		}
 		t.saw(d)

@@ -90,6 +90,10 @@ type chain struct {
 	last      uint64              // highest committed number
 	lives     map[string][]*life  // by number, in order
 	all       []*life
+
+	emergencies []emergencySwitch
+	removals    []*Entry  // of kind declared_off, in order
+	end         time.Time // of the last entry
 }
 
 func newChain() *chain {
@@ -159,6 +163,7 @@ func (a *Auditor) readChain() {
 	aborted := map[string]*Entry{}
 	var deltas []*Entry
 	for _, e := range order {
+		c.learnException(e)
 		switch e.get("kind") {
 		case "proposed":
 			c.learn(json.RawMessage(e.get("body")))

@@ -138,6 +138,8 @@ type Break struct{ ID, Problem string }
 
 func (b Break) String() string { return b.ID + ": " + b.Problem }
 
+const hashMismatch = "hash mismatch: the entry was modified"
+
 // maxBreaks bounds what is listed: a journal that was replaced breaks everywhere.
 const maxBreaks = 100
 
@@ -150,7 +152,7 @@ func (c *Chain) Add(e *Entry) {
 	case !ok:
 		c.breaks(e, "invalid entry ID")
 	case e.Sum() != e.Hash:
-		c.breaks(e, "hash mismatch: the entry was modified")
+		c.breaks(e, hashMismatch)
 	case !c.started:
 		c.Whole = e.Previous == ""
 	case e.Previous != c.Head.Hash:
@@ -186,6 +188,9 @@ type Verified struct {
 	// Lost are tails that failovers lost and edges had seen, as their recoveries
 	// name them.
 	Lost []Loss
+	Gaps []Gap
+
+	proposed bool // a proposal has been seen
 }
 
 // Loss is what a recovery found missing.
@@ -211,6 +216,7 @@ func (l *Ledger) Verify(ctx context.Context) (Verified, error) {
 			e := &entries[i]
 			v.Add(e)
 			v.gather(e, seen)
+			v.findGaps(e)
 		}
 		if len(entries) > 0 {
 			continue

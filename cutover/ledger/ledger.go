@@ -81,6 +81,10 @@ func (l *Ledger) run(ctx context.Context, r request) (answer, Replicas, error) {
 	args = append(args, r.args...)
 	reply, have, err := l.call(ctx, r, args)
 	if err != nil {
+		// A dead master sends no MOVED, and the client reloads its slots only once a minute.
+		if cluster, ok := l.rdb.(*redis.ClusterClient); ok && !errors.Is(err, context.Canceled) {
+			cluster.ReloadState(ctx)
+		}
 		return answer{}, Replicas{}, fmt.Errorf("ledger: %s: %w", r.step.name, misfortune(l.rdb, err))
 	}
 	a, err := readAnswer(reply)

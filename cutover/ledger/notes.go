@@ -25,7 +25,7 @@ type Note struct {
 const maxDetail = 64 << 10
 
 // Kinds of entries that the scripts write.
-var ownKinds = []string{"generation", "proposed", "acknowledged", "committed", "refused", "aborted", "declared_off", "reported", "recovered", "adopted"}
+var ownKinds = []string{"generation", "proposed", "acknowledged", "committed", "refused", "aborted", "declared_off", "reported", "recovered", "adopted", restoredKind}
 
 func (n Note) args() ([]any, error) {
 	switch {

@@ -29,6 +29,8 @@ var (
 	docSource string
 	//go:embed scripts/event.lua
 	eventSource string
+	//go:embed scripts/graft.lua
+	graftSource string
 	//go:embed scripts/list.lua
 	listSource string
 	//go:embed scripts/note.lua
@@ -69,6 +71,7 @@ var (
 	claimStep   = script("claim", claimSource)
 	docStep     = script("document", docSource)
 	eventStep   = script("event", eventSource)
+	graftStep   = script("restore journal", graftSource)
 	listStep    = script("list", listSource)
 	noteStep    = script("journal", noteSource)
 	offStep     = script("declare off", offSource)

@@ -157,6 +157,7 @@ var catalogue = []Known{
 	{"edge_missing", Error, "An edge has stopped sending heartbeats."},
 	{"edge_not_ready", Error, "An edge reports that it is not ready."},
 	{"edge_clock_wide", Error, "An edge's clock error exceeds clock.max_error."},
+	{clockUnsynchronized, Warning, "An edge's host has no synchronized clock. This warning does not have to be accepted."},
 	{"edge_table_old", Error, "An edge's number records may be out of date."},
 	{"edge_too_old", Error, "An edge runs a release that does not support per-number destinations or switches."},
 	{"guard_small", Error, "The fleet's guard time is too short for the current clock error."},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/speakops/sipedge/routing"
@@ -119,14 +120,24 @@ func (l *linter) fleet() {
 	}
 }
 
+// clockUnsynchronized is a warning that never blocks arming, because the edges do not depend on NTP.
+const clockUnsynchronized = "clock_unsynchronized"
+
 func (l *linter) edges() {
 	members, widest := 0, time.Duration(0)
+	var unsynchronized []string
 	for i := range l.f.Edges {
 		if e := &l.f.Edges[i]; e.Member && !e.Off {
 			members++
 			widest = max(widest, e.Error)
 			l.edge(e)
+			if e.Unsynchronized {
+				unsynchronized = append(unsynchronized, e.ID.Name())
+			}
 		}
+	}
+	if len(unsynchronized) > 0 {
+		l.say(clockUnsynchronized, "fleet", "run NTP or chrony on every host, including the Redis hosts", "the host clock is not synchronized on %s", strings.Join(unsynchronized, ", "))
 	}
 	if members == 0 {
 		l.say("no_edges", "fleet", "start an edge and wait until it is ready", "no edge has joined the fleet")

@@ -425,6 +425,8 @@ func (s *story) edge(f []string) (err error) {
 				e.NotReady = v
 			case "old":
 				e.IgnoresDestinations = true
+			case "no_ntp":
+				e.Unsynchronized = true
 			case "off":
 				e.Off = true
 			case "joined": // and no heartbeat since

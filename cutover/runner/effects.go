@@ -29,7 +29,8 @@ func (d *driver) carryOut(ctx context.Context, store timekeeper, effect cutover.
 	case cutover.Keep:
 		if err := d.storage.keep(w.Entry, d.idle); err != nil {
 			d.said.once(d.log, "journal", err)
-			return cutover.JournalFailed{Seq: w.Seq, Reason: err.Error()}
+			_, absent := errors.AsType[notWritten](err)
+			return cutover.JournalFailed{Seq: w.Seq, Reason: err.Error(), Absent: absent}
 		}
 		d.said.over(d.log, "journal")
 		return cutover.Journaled{Seq: w.Seq}
@@ -108,7 +109,7 @@ func (d *driver) askStore(ctx context.Context, store timekeeper, effect cutover.
 
 // publish puts a pair in force.
 func (d *driver) publish(w cutover.Publish) error {
-	floors, err := d.floors.compile(w.Floors, d.storage.list)
+	floors, err := d.compiled.compile(w.Floors, d.storage.list)
 	if err != nil {
 		return err
 	}
@@ -118,6 +119,7 @@ func (d *driver) publish(w cutover.Publish) error {
 	}
 	was := d.Pair().Committed
 	d.book.Store(book)
+	d.floors.Store(&w.Floors)
 	d.serving.Store(w.Serving)
 	if was != w.Pair.Committed {
 		d.observer.learn(w.Pair.Committed)
@@ -230,12 +232,16 @@ func NewRevisionID() cutover.RevisionID {
 // with the store's next answer.
 func (d *driver) retire(why string) {
 	d.serving.Store(false)
-	if d.left {
+	if d.left || d.departing.Load() {
 		return
 	}
 	var err error
 	if d.storage.Journal != nil { // nil: a try before came so far
-		if err = d.storage.remember(d.idle.Report()); err == nil {
+		switch err = d.storage.remember(d.idle.Report()); {
+		case err != nil:
+		case d.OnStandby() || d.idle.Left: // expected, so only the latest such journal is kept
+			err = d.storage.moveTo(d.storage.path + ".left")
+		default:
 			err = d.storage.aside(errors.New(why))
 		}
 	}
@@ -277,7 +283,7 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 			return cutover.Disagrees{ID: id, Reason: "cannot save the number list of cutover " + string(c.ID) + ": " + err.Error()}
 		}
 	}
-	floors, err := d.floors.compile(d.edge.Floors, d.storage.list)
+	floors, err := d.compiled.compile(d.edge.Floors, d.storage.list)
 	if err == nil {
 		err = cutover.Check(w.Base, w.Revision, d.opts.Records, floors, d.storage.list)
 	}

@@ -32,10 +32,11 @@ type driver struct {
 	lonely   time.Time         // since when nobody has told of a chain
 	met      bool              // there is a chain, or was one, in this life of the process
 	fullRead time.Time         // when the status was last read in full
-	floors   floorCache
+	compiled floorCache
 	asking   time.Time   // when this edge last asked to join
 	leave    atomic.Bool // set by any goroutine
 	left     bool        // told to leave, in this life of the process
+	fencing  bool        // the protocol has received the fence
 }
 
 // Leave takes this edge out of the fleet: it stops taking INVITEs, journals
@@ -76,21 +77,18 @@ func (d *driver) begin() error {
 	if err := self.Check(); err != nil {
 		return err
 	}
-	entry := cutover.Entry{Kind: cutover.KindBegun, Self: self}
-	text, err := entry.Encode()
-	if err == nil {
-		err = d.storage.Append(text)
+	e := cutover.Edge{Self: self}
+	if sb := d.standby.Load(); sb != nil && !sb.expired() {
+		e.Floors = sb.floors
 	}
-	if err != nil {
-		return err
-	}
-	e, err := cutover.Replay([]cutover.Entry{entry})
-	if err != nil {
+	if err := d.storage.rewrite(e); err != nil {
 		return err
 	}
 	d.serving.Store(false)
 	d.book.Store(nil)
 	d.becomes(e)
+	d.fencing = false
+	d.fenced.Store(false)
 	return nil
 }
 
@@ -105,6 +103,7 @@ func (d *driver) becomes(e cutover.Edge) {
 	}
 	d.self.Store(&e.Self)
 	d.promised.Store(&e.Generation)
+	d.stopped.Store(&e.Stopped)
 }
 
 // follow reads the store over and over, and takes each answer to the protocol.
@@ -112,6 +111,10 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 	silent := time.AfterFunc(answerWithin/4, func() { d.asked.Store(true) })
 	defer silent.Stop()
 	for ctx.Err() == nil {
+		if d.fenced.Load() && !d.fencing {
+			d.fencing = true
+			d.step(ctx, store, cutover.Leave{})
+		}
 		began := time.Now()
 		asking, cancel := context.WithTimeout(ctx, answerWithin)
 		s, err := d.readStatus(asking)
@@ -123,6 +126,7 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 				d.step(ctx, store, cutover.Leave{})
 			}
 			d.step(ctx, store, s.StoreSeen)
+			d.endStandby(&s)
 		}
 		if !d.asked.Swap(true) {
 			nudge(d.beat) // the first heartbeat may have said that this edge is not ready
@@ -132,7 +136,7 @@ func (d *driver) follow(ctx context.Context, store timekeeper) error {
 		wait := d.opts.Poll
 		// The edge that reports last to a new generation also recovers it. So the others
 		// can poll slowly while a report is missing, which may take long.
-		if err == nil && s.Recovered && (s.Pending != nil || d.inspect != nil || d.edge.Pair.Prepared != nil) {
+		if err == nil && s.Recovered && d.edge.Idle() && (s.Pending != nil || d.inspect != nil || d.edge.Pair.Prepared != nil) {
 			wait = busy
 		}
 		select {

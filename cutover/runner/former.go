@@ -28,7 +28,7 @@ func (p *storage) remember(r cutover.Report) error {
 	if err != nil {
 		return err
 	}
-	return p.replace(formerFile, text)
+	return atomicfile.Write(p.essential, filepath.Join(p.dir, formerFile), text)
 }
 
 // replace writes a file beside the journal, as a whole or not at all.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
@@ -47,6 +48,21 @@ type Beat struct {
 	Indexes bool `json:"indexes_documents,omitempty"`
 	// Destinations is true if the edge routes by legacy_destination and speakops_destination.
 	Destinations bool `json:"destinations,omitempty"`
+	// Standby is true while the edge takes calls without being a member, or may do so.
+	Standby bool `json:"standby,omitempty"`
+	// Unsynchronized is true if the edge's host has no synchronized clock.
+	Unsynchronized bool `json:"unsynchronized,omitempty"`
+	// Disk is Runner.DiskProblem.
+	Disk string `json:"disk,omitempty"`
+
+	// Peer is the URL at which other edges reach this one directly, and Reached is true if one
+	// has recently.
+	Peer    string `json:"peer,omitempty"`
+	Reached bool   `json:"reached,omitempty"`
+	// Unheard lists the members that this edge votes to remove.
+	Unheard []cutover.MemberID `json:"unheard,omitempty"`
+	// Stopping is true once the edge has departed: it may be declared off without being fenced.
+	Stopping bool `json:"stopping,omitempty"`
 
 	// From other rooms.
 	Version  string           `json:"version,omitempty"`
@@ -99,7 +115,8 @@ func (s *Spread) String() string { return fmt.Sprintf("%d of %d", s.Have, s.Of) 
 // heartbeat tells the fleet of this edge.
 type heartbeat struct {
 	*state
-	rates callRates // of the goroutine that beats
+	sending sync.Mutex // keeps heartbeats in order, and guards rates
+	rates   callRates
 }
 
 // beats tells the fleet of this edge every second, and at once when what is in
@@ -126,7 +143,12 @@ func (h *heartbeat) beats(ctx context.Context) error {
 // BeatSoon sends the next heartbeat without waiting for its second. It does not block.
 func (h *heartbeat) BeatSoon() { nudge(h.beat) }
 
+// BeatNow sends a heartbeat and waits until Redis has it.
+func (h *heartbeat) BeatNow(ctx context.Context) error { return h.tell(ctx) }
+
 func (h *heartbeat) tell(ctx context.Context) error {
+	h.sending.Lock()
+	defer h.sending.Unlock()
 	b := h.Beat()
 	b.Rates = h.rates.add(time.Now(), b.Sides)
 	text, err := json.Marshal(b)
@@ -135,7 +157,10 @@ func (h *heartbeat) tell(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	return h.opts.Chain.Beat(ctx, b.Edge, text)
+	if err = h.opts.Chain.Beat(ctx, b.Edge, text); err == nil {
+		h.lastBeat.Store(new(time.Now()))
+	}
+	return err
 }
 
 // Beat is what this edge would tell now.
@@ -144,6 +169,7 @@ func (h *heartbeat) Beat() Beat {
 	b := Beat{
 		Edge: h.Self(), At: h.opts.Clock.Now().Mid().UTC(), Generation: *h.promised.Load(), ClockError: c.Error, ClockOffset: c.Offset, ClockShown: c.Shown,
 		Trip: h.pace.slowest(), Fsync: h.storage.fsync.slowest(), Indexes: true, Destinations: true,
+		Standby: h.OnStandby(), Stopping: h.departing.Load(), Unsynchronized: !h.opts.Clock.Synchronized(), Disk: h.DiskProblem(),
 	}
 	b.Serving, b.Why = h.Serves()
 	b.Spread = h.spread.Load()

@@ -33,6 +33,8 @@ type NotAcceptedError struct {
 	ID     cutover.RevisionID
 	Why    string
 	Silent []Silent // members that did not acknowledge
+	// Interrupted is true if Redis failed or was replaced, so the same change may succeed now.
+	Interrupted bool
 }
 
 // Silent is a member that a step waits for.
@@ -124,6 +126,9 @@ func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note
 	}
 	for {
 		s, err := p.ready(ctx)
+		if feed.IsAway(err) || errors.Is(err, ctx.Err()) && err != nil {
+			return asked, made, &NotAcceptedError{ID: id, Why: "it could not be proposed: " + err.Error(), Interrupted: true}
+		}
 		if err != nil {
 			return asked, made, err
 		}
@@ -134,17 +139,24 @@ func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note
 		next.ID = id // a refused attempt leaves no trace of it
 		asked = ledger.Proposal{Generation: s.Generation, Previous: s.Committed, Revision: next, Lists: append(lists, p.storage.listsOf(next)...), Who: who, Note: note}
 		made, err = p.opts.Chain.Propose(ctx, asked)
-		var stale *ledger.StaleError
-		var pending *ledger.PendingError
-		var away *feed.AwayError
+		for feed.IsAway(err) && sleep(ctx, p.opts.Poll) == nil {
+			made, err = p.opts.Chain.Propose(ctx, asked) // only the reply may be lost; a repeat gets the same one
+		}
 		switch {
-		case errors.As(err, &stale), errors.As(err, &pending):
+		case is[*ledger.StaleError](err), is[*ledger.PendingError](err):
 			continue // another edge came first
-		case errors.As(err, &away), ctx.Err() != nil:
-			return asked, made, &UnconfirmedError{id, err} // only the reply may be lost
+		case is[*ledger.GenerationError](err), is[*ledger.UnrecoveredError](err), is[*ledger.EmptyError](err), is[*ledger.AbortedError](err):
+			return asked, ledger.Proposed{Revision: next}, nil // outcome finds out whether it survived
+		case err != nil && (feed.IsAway(err) || ctx.Err() != nil):
+			return asked, made, &UnconfirmedError{id, err}
 		}
 		return asked, made, err
 	}
+}
+
+func is[E error](err error) bool {
+	_, ok := errors.AsType[E](err)
+	return ok
 }
 
 // ready waits until the store can take a proposal: it answers, is recovered and
@@ -192,10 +204,15 @@ func (p *proposer) outcome(ctx context.Context, asked ledger.Proposal, made ledg
 		case slices.Contains(s.Aborted, id):
 			return nil, p.rejected(ctx, asked, &s)
 		case s.Committed == nil || s.Committed.Number < made.Revision.Number:
+			// A recovery commits or aborts every revision that a member has prepared.
+			if s.Recovered && s.Generation.Above(asked.Generation) && revisionID(s.Pending) != id {
+				return nil, &NotAcceptedError{ID: id, Why: "Redis lost it in a restart or failover", Interrupted: true}
+			}
 		case s.Committed.ID == id:
+			made.Revision = s.Committed
 			return p.confirmed(ctx, made, s.Off)
 		case s.Committed.Number == made.Revision.Number:
-			return nil, &NotAcceptedError{ID: id, Why: fmt.Sprintf("another change was committed first (revision %d, %s)", s.Committed.Number, s.Committed.ID)}
+			return nil, &NotAcceptedError{ID: id, Why: fmt.Sprintf("another change was committed first (revision %d, %s)", s.Committed.Number, s.Committed.ID), Interrupted: true}
 		default:
 			switch overtaken, err := p.overtaken(made.Revision, &s); {
 			case err != nil:
@@ -219,7 +236,7 @@ func (p *proposer) overtaken(rev *cutover.Revision, s *ledger.Status) (bool, err
 	case was == rev.ID, s.Recovered && slices.Contains(s.Passed, rev.ID):
 		return true, nil
 	case was != "":
-		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("Redis lost it with its most recent writes, and another change was committed instead (revision %d, %s)", rev.Number, was)}
+		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("Redis lost it with its most recent writes, and another change was committed instead (revision %d, %s)", rev.Number, was), Interrupted: true}
 	}
 	// Other edges may have seen it, and no store need remember: this one is not told
 	// more by waiting once it knows the revision in force.
@@ -260,6 +277,9 @@ func (p *proposer) confirmed(ctx context.Context, made ledger.Proposed, off []cu
 // rejected words an abort: a member's reason, an operator's, or who was silent.
 func (p *proposer) rejected(ctx context.Context, asked ledger.Proposal, s *ledger.Status) error {
 	e := &NotAcceptedError{ID: asked.Revision.ID, Why: "aborted"}
+	if e.Interrupted = s.Generation != asked.Generation; e.Interrupted {
+		e.Why = "Redis was restarted or failed over before every edge had it"
+	}
 	var aborted *ledger.AbortedError
 	if _, err := p.opts.Chain.Propose(ctx, asked); errors.As(err, &aborted) { // a repeat is told what became of the first
 		e.Why = aborted.Why

@@ -15,12 +15,14 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/clock"
+	"github.com/speakops/sipedge/cutover/internal/reserve"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/sipedge/records"
 )
@@ -45,6 +47,11 @@ type Options struct {
 	Poll time.Duration
 	// Files is the file system (the kernel's).
 	Files records.Files
+	// Reserve is how many bytes of the disk are set aside for the journal and the lists (none).
+	Reserve int64
+	// SettleGrace is the least time from a flip until its cutover settles (24 h). An edge that has
+	// been stopped for longer takes no calls on standby.
+	SettleGrace time.Duration
 	// Webhooks are told of the journal.
 	Webhooks []Webhook
 	// Tells adds to the heartbeat what other packages know; nil adds nothing.
@@ -76,6 +83,12 @@ func Open(o Options) (*Runner, error) {
 	if o.Files == nil {
 		o.Files = records.Disk{}
 	}
+	if o.SettleGrace <= 0 {
+		o.SettleGrace = 24 * time.Hour
+	}
+	if o.Reserve > 0 {
+		o.Files = reserve.New(o.Files, filepath.Join(o.Dir, reserveFile), o.Reserve)
+	}
 	if err := o.Fleet.Check(); err != nil {
 		return nil, fmt.Errorf("cutover: %w", err)
 	}
@@ -84,7 +97,10 @@ func Open(o Options) (*Runner, error) {
 	if r.storage, err = openStorage(o.Dir, o.Files, o.Log); err != nil {
 		return nil, err
 	}
-	if err := r.resume(); err != nil {
+	if err = r.resumeStandby(); err == nil {
+		err = r.resume()
+	}
+	if err != nil {
 		_ = r.storage.close()
 		return nil, err
 	}
@@ -94,6 +110,7 @@ func Open(o Options) (*Runner, error) {
 func assemble(o Options) *Runner {
 	s := &state{opts: o, log: o.Log, pace: pace{half: tripHalving}, wake: make(chan struct{}, 1), beat: make(chan struct{}, 1)}
 	s.view.Store(&View{})
+	s.floors.Store(new([]cutover.Floor))
 	seen := &observer{state: s}
 	return &Runner{
 		state: s, driver: &driver{state: s, observer: seen}, operations: &operations{newProposer(s)}, heartbeat: &heartbeat{state: s},
@@ -119,6 +136,7 @@ func (r *Runner) Run(ctx context.Context) error {
 	g.Go(func() error { return r.beats(ctx) })
 	g.Go(func() error { return copyJournal(ctx, r.state) })
 	g.Go(func() error { return returnLists(ctx, r.state) })
+	g.Go(func() error { return r.keepReserve(ctx) })
 	g.Go(func() error { return r.report(ctx) })
 	g.Go(func() error { return r.webhooks(ctx) })
 	return g.Wait()

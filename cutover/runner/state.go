@@ -26,14 +26,24 @@ type state struct {
 	asked     atomic.Bool // the store was asked whether this identity still holds
 	self      atomic.Pointer[cutover.MemberID]
 	promised  atomic.Pointer[cutover.Generation]
-	view      atomic.Pointer[View]          // what is known of the store, for people
-	spread    atomic.Pointer[Spread]        // of the last revision that this edge's acknowledgement committed
-	sampled   atomic.Pointer[ledger.Sample] // of the store's clock, last
-	everybody atomic.Pointer[time.Time]     // what the store has shown to every edge, see clock.Reading
-	lineage   lineage
-	pace      pace          // of the store's answers
-	wake      chan struct{} // look at the store now
-	beat      chan struct{} // tell the fleet now
+	view      atomic.Pointer[View]            // what is known of the store, for people
+	spread    atomic.Pointer[Spread]          // of the last revision that this edge's acknowledgement committed
+	sampled   atomic.Pointer[ledger.Sample]   // of the store's clock, last
+	everybody atomic.Pointer[time.Time]       // what the store has shown to every edge, see clock.Reading
+	floors    atomic.Pointer[[]cutover.Floor] // as published
+	standby   atomic.Pointer[standby]         // nil unless the edge is on standby
+	departing atomic.Bool                     // this process has gone on standby, and does not rejoin
+	fenced    atomic.Bool
+	stopped   atomic.Pointer[time.Time] // see Stopped
+	lastBeat  atomic.Pointer[time.Time] // when Redis last took a heartbeat, by the local clock
+	emergency atomic.Pointer[map[routing.PublicNumber]routing.RoutingAuthority]
+
+	diskProblem atomic.Pointer[string]
+
+	lineage lineage
+	pace    pace          // of the store's answers
+	wake    chan struct{} // look at the store now
+	beat    chan struct{} // tell the fleet now
 }
 
 // View is what this edge last saw of the chain. Status.Now can be several seconds older than Read.
@@ -46,8 +56,16 @@ type View struct {
 // Schedule is what the revisions in force say of a number. It fits
 // routing.World.Schedules; the clock must have been read before it is called
 // (rule 9).
-func (s *state) Schedule(n routing.PublicNumber) (routing.Schedule, bool) {
-	return s.book.Load().Schedule(n)
+func (s *state) Schedule(n routing.PublicNumber) (schedule routing.Schedule, live bool) {
+	if sb := s.standby.Load(); sb != nil {
+		schedule, live = sb.schedule(n)
+	} else {
+		schedule, live = s.book.Load().Schedule(n)
+	}
+	if sides := s.emergency.Load(); sides != nil {
+		schedule.Emergency = (*sides)[n]
+	}
+	return schedule, live || schedule.Emergency != routing.AuthorityNone
 }
 
 // Self is this edge's identity.
@@ -90,10 +108,14 @@ func (s *state) Serves() (bool, string) {
 }
 
 func (s *state) serves() (bool, string) {
-	switch {
+	switch sb := s.standby.Load(); {
 	case !s.asked.Load():
 		return false, "checking in Redis whether this edge was declared off"
-	case s.serving.Load():
+	case s.fenced.Load():
+		return false, "this edge was fenced because it lost contact with Redis; it rejoins when Redis responds"
+	case sb == nil && s.serving.Load():
+		return true, ""
+	case sb != nil && !sb.expired() && s.Stopped().IsZero() && (s.departing.Load() || s.view.Load().Err != nil || time.Since(sb.started) > rejoinGrace):
 		return true, ""
 	}
 	v := s.View()

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/cutover/internal/reserve"
 	"github.com/speakops/sipedge/cutover/ledger/journal"
 	"github.com/speakops/sipedge/sipedge/records"
 )
@@ -22,6 +23,9 @@ type storage struct {
 	dir   string
 	files records.Files
 	log   *slog.Logger
+	// essential is files for the writes that may draw on the reserve, which is nil if there is none.
+	essential records.Files
+	reserve   *reserve.Files
 	*journal.Journal
 	path    string
 	entries []cutover.Entry // as read at the opening
@@ -46,7 +50,10 @@ const (
 )
 
 func openStorage(dir string, files records.Files, log *slog.Logger) (*storage, error) {
-	p := &storage{dir: dir, files: files, log: log, lists: map[cutover.ListID]cutover.List{}}
+	p := &storage{dir: dir, files: files, essential: files, log: log, lists: map[cutover.ListID]cutover.List{}}
+	if r, ok := files.(*reserve.Files); ok {
+		p.reserve, p.files = r, r.Unwrap()
+	}
 	var err error
 	if p.disk, err = journal.OpenLists(filepath.Join(dir, "lists"), files); err != nil {
 		return nil, fmt.Errorf("cutover: %w", err)
@@ -62,7 +69,7 @@ func (p *storage) open() error {
 		var found journal.Found
 		var dec entryDecoder
 		var err error
-		p.Journal, found, err = journal.Open(p.dir, journal.Options{Files: p.files}, func(text []byte) error {
+		p.Journal, found, err = journal.Open(p.dir, journal.Options{Files: p.essential}, func(text []byte) error {
 			e, err := dec.decode(text)
 			p.entries = append(p.entries, e)
 			return err
@@ -91,6 +98,11 @@ func (p *storage) aside(why error) error {
 	to := p.path + "." + time.Now().UTC().Format("20060102T150405.000") + ".aside"
 	p.log.Error("cutover journal moved aside; rejoining with a new identity, so declare the old one off",
 		"path", p.path, "kept_as", to, "error", why)
+	return p.moveTo(to)
+}
+
+// moveTo closes the journal and renames it.
+func (p *storage) moveTo(to string) error {
 	if p.Journal != nil {
 		if err := p.Journal.Close(); err != nil {
 			return fmt.Errorf("cutover: %w", err)
@@ -126,11 +138,18 @@ func (p *storage) keep(e cutover.Entry, before cutover.Edge) error {
 	var doubt *journal.DoubtError
 	if errors.As(err, &doubt) {
 		err = p.rewrite(before, text)
+	} else if err != nil {
+		err = notWritten{err}
 	}
 	p.hasDeltas = p.hasDeltas || bytes.HasPrefix(text, []byte(deltaPrefix))
 	p.fsync.took(time.Since(began))
 	return err
 }
+
+// notWritten marks the error of an entry that is certainly not on the disk.
+type notWritten struct{ error }
+
+func (e notWritten) Unwrap() error { return e.error }
 
 // rewrite makes the shortest journal of a state, and of one entry more.
 func (p *storage) rewrite(e cutover.Edge, more ...[]byte) error {

@@ -68,7 +68,13 @@ func (s *state) clockFailed(ctx context.Context, err error) {
 func (s *state) keepTime(ctx context.Context, err error) {
 	var wrong *clock.WrongError
 	last, kept := s.sampled.Load(), s.opts.Clock.Kept()
-	if !errors.As(err, &wrong) || last == nil || last.Changed || last.Empty || kept.IsZero() {
+	if !errors.As(err, &wrong) || last == nil || last.Changed || last.Empty {
+		return
+	}
+	if kept.IsZero() && s.jumpConfirmed(ctx, wrong.By) {
+		kept = s.opts.Clock.Reckoned(wrong.By)
+	}
+	if kept.IsZero() {
 		return
 	}
 	g, err := s.opts.Chain.BeginAt(ctx, last.Generation.Number+1, last.Generation, last.History, kept)
@@ -78,6 +84,6 @@ func (s *state) keepTime(ctx context.Context, err error) {
 	case err != nil:
 		s.said.once(s.log, "clock", err)
 	default:
-		s.log.Error("cutover: the Redis host's clock jumped and the local synchronized clock disagrees; keeping the previous time", "by", wrong.By, "generation", g.String())
+		s.log.Error("cutover: the Redis host's clock jumped and the edges' clocks did not; keeping the previous time", "by", wrong.By, "generation", g.String())
 	}
 }

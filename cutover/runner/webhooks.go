@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -46,12 +47,14 @@ type cursor struct {
 type notifier struct {
 	*state
 	receivers chan []Webhook
+	current   atomic.Pointer[[]Webhook] // nil until SetWebhooks is called
 }
 
 // SetWebhooks tells other receivers from now on, until ctx ends; Run must go on.
 func (n *notifier) SetWebhooks(ctx context.Context, all []Webhook) error {
 	select {
 	case n.receivers <- all:
+		n.current.Store(&all)
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()

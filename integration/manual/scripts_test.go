@@ -44,6 +44,7 @@ var scripts = map[string]script{
 			s.submitted("o-1008", "+12025550030")
 		},
 	},
+	"emergency": {setup: (*site).armed},
 	"customers": {
 		config: []string{customersConfig},
 		setup: func(s *site) {

@@ -47,6 +47,8 @@ type Parts struct {
 	Health    Health     // needed
 	Resources []Resource // what it shows beside; each takes what it needs when it is made
 	Routes    []Route    // paths that are no part of the API, such as /metrics
+	// Peers serves POST /peer/... for other edges, and authenticates them itself; may be nil.
+	Peers http.Handler
 
 	Log      *slog.Logger
 	Panicked func(where string) // counts a panic of a handler
@@ -123,6 +125,9 @@ func newServer(o Options, p Parts) (*Server, error) {
 	}
 	for _, r := range p.Routes {
 		s.add(r.Method, r.Path, rule{role: r.Role, within: r.Within}, r.Handle)
+	}
+	if p.Peers != nil {
+		s.mux.Handle("POST /peer/", p.Peers)
 	}
 	s.http = http.Server{
 		Handler:           s,

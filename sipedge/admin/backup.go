@@ -67,9 +67,10 @@ type RestoringDocuments struct {
 
 // RestoringDocument is one document.
 type RestoringDocument struct {
-	Kind  string `json:"kind" example:"orders"`
-	ID    string `json:"id"`
-	Bytes []byte `json:"bytes"`
+	Kind     string `json:"kind" example:"orders"`
+	ID       string `json:"id"`
+	Bytes    []byte `json:"bytes"`
+	Revision uint64 `json:"revision,omitempty" doc:"The revision that the document had. If omitted, it counts as edited now."`
 }
 
 // RestoredDocuments counts them.

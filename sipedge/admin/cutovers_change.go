@@ -56,6 +56,7 @@ type Changed struct {
 	Revision RevisionRef `json:"revision"`
 	Says     string      `json:"says" doc:"A human-readable summary."`
 	Missing  []Missing   `json:"missing,omitempty" doc:"Edges that have not acknowledged the change."`
+	Retry    bool        `json:"retry,omitempty" doc:"True if the change was aborted for a reason that the fleet resolves automatically, so that the same request can succeed within a minute."`
 	Replicas string      `json:"replicas,omitempty" doc:"How many Redis replicas have the change, such as 1 of 2."`
 }
 

@@ -26,6 +26,8 @@ type FleetEdge struct {
 	Off        bool        `json:"off,omitempty" doc:"Whether the edge has been declared permanently offline."`
 	Ready      bool        `json:"ready"`
 	Because    string      `json:"because,omitempty" doc:"Why the edge is not ready."`
+	Standby    bool        `json:"standby,omitempty" doc:"True if the edge stopped cleanly and has not rejoined the fleet since."`
+	Disk       string      `json:"disk,omitempty" doc:"The problem with its data directory, if there is one."`
 	Heartbeat  *time.Time  `json:"heartbeat,omitempty"`
 	Admin      string      `json:"admin,omitempty" doc:"The address of the edge's admin API." example:"127.0.0.1:8080"`
 	ClockError float64     `json:"clock_error_seconds"`

@@ -685,7 +685,7 @@ components:
         committed:
           $ref: "#/components/schemas/RevisionRef"
         empty:
-          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init.
+          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason REASON.
           type: boolean
         generation:
           type: string
@@ -721,6 +721,9 @@ components:
         replicas:
           description: How many Redis replicas have the change, such as 1 of 2.
           type: string
+        retry:
+          description: True if the change was aborted for a reason that the fleet resolves automatically, so that the same request can succeed within a minute.
+          type: boolean
         revision:
           $ref: "#/components/schemas/RevisionRef"
         says:
@@ -1111,6 +1114,179 @@ components:
         - public_number
         - here
         - backup
+      type: object
+    EmergencyEdge:
+      additionalProperties: false
+      properties:
+        edge:
+          examples:
+            - edge-1
+          type: string
+        problem:
+          description: Why it was not reached, or why the switch would not survive a restart there.
+          type: string
+        reached:
+          type: boolean
+      required:
+        - edge
+        - reached
+      type: object
+    EmergencyList:
+      additionalProperties: false
+      properties:
+        next:
+          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          type: string
+        switches:
+          items:
+            $ref: "#/components/schemas/EmergencySwitch"
+          type: array
+        total:
+          description: The total number of matching items across all pages. Included only in paginated responses.
+          format: int64
+          type: integer
+      required:
+        - switches
+      type: object
+    EmergencyRequest:
+      additionalProperties: false
+      properties:
+        cutovers:
+          description: Armed or flipped cutovers whose numbers to include.
+          items:
+            type: string
+          maxItems: 200
+          type:
+            - array
+            - "null"
+        for:
+          description: "How long the switch lasts: at most 24h, and at most cutover.override_max."
+          examples:
+            - 1h
+          type: string
+        id:
+          description: Identifies the request. Use the same ID to send one request to several edges. Generated if omitted.
+          maxLength: 64
+          pattern: ^[A-Za-z0-9_-]*$
+          type: string
+        numbers:
+          description: Phone numbers or ranges in E.164 format, up to 1,000 numbers.
+          items:
+            type: string
+          maxItems: 1000
+          type:
+            - array
+            - "null"
+        reason:
+          maxLength: 256
+          minLength: 1
+          type: string
+        to:
+          enum:
+            - legacy
+            - speakops
+          type: string
+      required:
+        - to
+        - for
+        - reason
+      type: object
+    EmergencyResult:
+      additionalProperties: false
+      properties:
+        edges:
+          description: The edge that responded, then the other edges that it knows.
+          items:
+            $ref: "#/components/schemas/EmergencyEdge"
+          type: array
+        skipped:
+          additionalProperties:
+            type: string
+          description: Numbers that cannot be routed to that side, each with the reason code. Their routing is unchanged.
+          type: object
+        switch:
+          $ref: "#/components/schemas/EmergencySwitch"
+      required:
+        - switch
+        - edges
+      type: object
+    EmergencySwitch:
+      additionalProperties: false
+      properties:
+        by:
+          type: string
+        count:
+          description: How many numbers it applies to.
+          format: int64
+          type: integer
+        cutovers:
+          items:
+            type: string
+          type:
+            - array
+            - "null"
+        from:
+          format: date-time
+          type: string
+        id:
+          type: string
+        numbers:
+          description: The first 1,000 of them.
+          items:
+            type: string
+          type: array
+        reason:
+          type: string
+        to:
+          description: The value none ends earlier switches.
+          enum:
+            - legacy
+            - speakops
+            - none
+          type: string
+        until:
+          format: date-time
+          type: string
+      required:
+        - id
+        - to
+        - count
+        - numbers
+        - from
+        - until
+        - by
+        - reason
+      type: object
+    EmergencyTargets:
+      additionalProperties: false
+      properties:
+        cutovers:
+          description: Armed or flipped cutovers whose numbers to include.
+          items:
+            type: string
+          maxItems: 200
+          type:
+            - array
+            - "null"
+        id:
+          description: Identifies the request. Use the same ID to send one request to several edges. Generated if omitted.
+          maxLength: 64
+          pattern: ^[A-Za-z0-9_-]*$
+          type: string
+        numbers:
+          description: Phone numbers or ranges in E.164 format, up to 1,000 numbers.
+          items:
+            type: string
+          maxItems: 1000
+          type:
+            - array
+            - "null"
+        reason:
+          maxLength: 256
+          minLength: 1
+          type: string
+      required:
+        - reason
       type: object
     Event:
       additionalProperties: false
@@ -1663,6 +1839,9 @@ components:
         dialogs:
           format: int64
           type: integer
+        disk:
+          description: The problem with its data directory, if there is one.
+          type: string
         edge:
           description: "The edge's identity: its edge.id plus a random suffix."
           examples:
@@ -1700,6 +1879,9 @@ components:
         speakops_per_second:
           format: double
           type: number
+        standby:
+          description: True if the edge stopped cleanly and has not rejoined the fleet since.
+          type: boolean
         table_age_seconds:
           format: double
           type: number
@@ -1891,6 +2073,13 @@ components:
           type: integer
         first:
           type: string
+        gaps:
+          description: Places where Redis lost the journal and a new one began.
+          items:
+            type: string
+          type:
+            - array
+            - "null"
         generations:
           format: int64
           type: integer
@@ -3117,6 +3306,15 @@ components:
     OrderMessage:
       additionalProperties: false
       properties:
+        by:
+          description: The operator who resent the message.
+          type: string
+        channel:
+          description: Each channel has its own entry for a message.
+          enum:
+            - email
+            - webhook
+          type: string
         due:
           description: The port date given in the message.
           format: date-time
@@ -3133,14 +3331,15 @@ components:
             - done
           type: string
         problem:
-          description: Why delivery has failed so far. Delivery is retried until it succeeds.
+          description: Why delivery has failed so far. Delivery is retried while the state is waiting.
           type: string
         state:
-          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date."
+          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: the mail server rejected it permanently."
           enum:
             - waiting
             - taken
             - dropped
+            - failed
           type: string
         taken:
           description: When the message was delivered.
@@ -4073,6 +4272,15 @@ components:
       required:
         - added
       type: object
+    RestoredJournal:
+      additionalProperties: false
+      properties:
+        needed:
+          description: False if Redis has not lost the backup's journal. Send no more pages then.
+          type: boolean
+      required:
+        - needed
+      type: object
     RestoredNumbers:
       additionalProperties: false
       properties:
@@ -4105,6 +4313,11 @@ components:
           examples:
             - orders
           type: string
+        revision:
+          description: The revision that the document had. If omitted, it counts as edited now.
+          format: int64
+          minimum: 0
+          type: integer
       required:
         - kind
         - id
@@ -4146,6 +4359,29 @@ components:
           type: object
       required:
         - numbers
+      type: object
+    RestoringJournal:
+      additionalProperties: false
+      properties:
+        entries:
+          description: Journal entries as the backup has them, oldest first.
+          items: {}
+          type:
+            - array
+            - "null"
+        first:
+          description: True for the first page.
+          type: boolean
+        head:
+          description: The ID and hash of the backup's last entry, separated by a space.
+          maxLength: 128
+          type: string
+        last:
+          description: True for the last page. No entry is visible before it.
+          type: boolean
+      required:
+        - entries
+        - head
       type: object
     RestoringNumbers:
       additionalProperties: false
@@ -7882,6 +8118,224 @@ paths:
       summary: Declare an edge permanently offline
       tags:
         - fleet
+  /v1/emergency:
+    get:
+      operationId: list-emergency-switches
+      parameters:
+        - description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
+          explode: true
+          in: query
+          name: filter
+          schema:
+            description: "Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."
+            items:
+              type: string
+            maxItems: 16
+            type:
+              - array
+              - "null"
+        - description: The next value from the previous page.
+          explode: false
+          in: query
+          name: after
+          schema:
+            description: The next value from the previous page.
+            maxLength: 1024
+            type: string
+        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+          explode: false
+          in: query
+          name: limit
+          schema:
+            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            format: int64
+            minimum: 0
+            type: integer
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EmergencyList"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+      security:
+        - token:
+            - viewer
+      summary: List the emergency switches in effect on this edge
+      tags:
+        - fleet
+    post:
+      description: "The edge applies the switch and passes it to the other edges directly. It is not an atomic flip: check the response for edges that were not reached."
+      operationId: start-emergency-switch
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EmergencyRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EmergencyResult"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+      security:
+        - token:
+            - operator
+      summary: Route numbers to one side immediately, without Redis
+      tags:
+        - fleet
+  /v1/emergency/end:
+    post:
+      operationId: end-emergency-switch
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EmergencyTargets"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EmergencyResult"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Not Found
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+      security:
+        - token:
+            - operator
+      summary: End the emergency switch for numbers before it expires
+      tags:
+        - fleet
   /v1/events:
     get:
       description: Each message has an id, an event name that matches its kind, and an Event object as its data. A gap event means that events were missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. The stream closes when tokens change or the edge stops. To resume, reconnect with Last-Event-ID.
@@ -11488,6 +11942,77 @@ paths:
         - token:
             - operator
       summary: Restore number record history; only entries older than those in Redis are added
+      tags:
+        - backup
+  /v1/restore/journal:
+    post:
+      operationId: restore-journal
+      parameters:
+        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+          in: header
+          name: Idempotency-Key
+          schema:
+            maxLength: 128
+            type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoringJournal"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RestoredJournal"
+          description: OK
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unauthorized
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Forbidden
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Conflict
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Unprocessable Entity
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Too Many Requests
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Internal Server Error
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: Service Unavailable
+      security:
+        - token:
+            - operator
+      summary: Restore the journal entries that Redis has lost
       tags:
         - backup
   /v1/restore/numbers:

@@ -17,7 +17,7 @@ func everything() []Resource {
 	return []Resource{
 		StatusOf(nil), GatewaysOf(nil), TrunksOf(nil), LimitsOf(nil), OffendersOf(nil), LevelOf(nil), ReloadBy(nil), EventsOf(nil), BuildInfo(),
 		ExplainBy(nil), NumbersIn(nil, nil), LostIn(nil, nil), CallsOf(nil),
-		BatchesBy(nil), CustomerMessagesBy(nil),
+		BatchesBy(nil), EmergenciesBy(nil), JournalRestoredBy(nil), CustomerMessagesBy(nil),
 		OrdersBy(nil), DetailsBy(nil), CarriersBy(nil), CutoversOf(nil), CutoversBy(nil), PlansRemovedBy(nil), EvidenceBy(nil), FleetOf(nil), JournalOf(nil), CutoverCallsOf(nil), NetworksOf(nil), BackupBy(nil),
 		NotesBy(nil), NumberHistoryOf(nil), NumberChangesIn(nil, nil), NumberRequestsIn(nil, nil), LinksBy(nil), PortOutsBy(nil), ActivationsBy(nil), PortabilityBy(nil), CarrierAccountsOf(nil), CustomerAccountsIn(nil), RehearsalsOf(nil), TestCallsBy(nil), LookupsBy(nil),
 	}

@@ -38,6 +38,7 @@ type Sources struct {
 	Revision    func() uint64        // of the fleet's schedule that is in force here
 	Serving     func() bool          // the fleet counts on this edge
 	Unresolved  func() bool          // a revision is prepared whose outcome is not known here
+	Emergency   func() int           // numbers that an emergency switch routes
 	NextStep    func() time.Duration // until numbers change hands by the schedule in force; Never when nothing is armed
 }
 
@@ -246,6 +247,9 @@ func (r *registrar) sources(from Sources) {
 	}
 	if from.Unresolved != nil {
 		r.gauge(nameUnresolved, "1 while this edge has a prepared revision whose outcome is unknown.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
+	}
+	if from.Emergency != nil {
+		r.gauge(nameEmergency, "Numbers that an emergency switch currently routes on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Emergency())) })
 	}
 	r.seconds(nameNextStep, "Time until the next scheduled flip; +Inf if no cutover is armed.", from.NextStep)
 	r.seconds(nameTableAge, "Time since the number table was last confirmed against Redis.", from.TableAge)

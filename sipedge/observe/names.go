@@ -36,6 +36,7 @@ const (
 	nameRevision   = "sipedge.fleet.revision"
 	nameServing    = "sipedge.fleet.serving"
 	nameUnresolved = "sipedge.fleet.unresolved"
+	nameEmergency  = "sipedge.emergency.numbers"
 	nameNextStep   = "sipedge.cutover.next"
 
 	nameSetupTime     = "sipedge.setup.time"

@@ -109,7 +109,8 @@ type Contents struct {
 	Lists     []cutover.List
 	Documents []Document
 
-	HistoryPages int // not included in Found.Entries
+	HistoryPages int    // not included in Found.Entries
+	LastEntry    []byte // of the journal
 }
 
 // maxLine bounds a line: a document of 1 MiB in base64, or a list of 100,000 numbers.
@@ -127,16 +128,22 @@ var (
 // Read reads a backup to its end and checks that it is what was written. Each number
 // record goes to number, unless that is nil, as a line that lasts until the next one.
 func Read(r io.Reader, number func(line []byte) error) (*Contents, error) {
-	return read(r, number, nil)
+	return read(r, readers{number: number})
 }
 
 // ReadHistory is like Read, but yields the pages of the history of number records.
 func ReadHistory(r io.Reader, yield func(page map[string]string) error) error {
-	_, err := read(r, nil, yield)
+	_, err := read(r, readers{history: yield})
 	return err
 }
 
-func read(r io.Reader, number func([]byte) error, history func(map[string]string) error) (*Contents, error) {
+// readers receive parts of a backup; each may be nil.
+type readers struct {
+	number, entry func(line []byte) error
+	history       func(map[string]string) error
+}
+
+func read(r io.Reader, to readers) (*Contents, error) {
 	packed, err := gzip.NewReader(bufio.NewReader(r))
 	if err != nil {
 		return nil, errors.New("not a cutoverctl backup")
@@ -161,7 +168,7 @@ func read(r io.Reader, number func([]byte) error, history func(map[string]string
 		if bytes.HasPrefix(lines.Bytes(), ofEnd) {
 			break
 		}
-		if err := c.readLine(lines.Bytes(), number, history); err != nil {
+		if err := c.readLine(lines.Bytes(), to); err != nil {
 			return nil, err
 		}
 	}
@@ -189,17 +196,20 @@ func cutShort(err error) error {
 	return fmt.Errorf("the backup is corrupt: %w", err)
 }
 
-func (c *Contents) readLine(line []byte, number func([]byte) error, history func(map[string]string) error) error {
+func (c *Contents) readLine(line []byte, to readers) error {
 	var err error
 	switch {
 	case bytes.HasPrefix(line, ofNumber):
-		if c.Found.Numbers++; number != nil {
-			return number(line)
+		if c.Found.Numbers++; to.number != nil {
+			return to.number(line)
 		}
 	case bytes.HasPrefix(line, ofHistory):
-		return c.readHistory(line, history)
+		return c.readHistory(line, to.history)
 	case bytes.HasPrefix(line, ofEntry):
-		c.Found.Entries++
+		c.Found.Entries, c.LastEntry = c.Found.Entries+1, append(c.LastEntry[:0], line...)
+		if to.entry != nil {
+			return to.entry(line)
+		}
 	case bytes.HasPrefix(line, ofList):
 		c.Found.Lists++
 		var l cutover.List

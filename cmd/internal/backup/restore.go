@@ -284,15 +284,20 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 		if docs == nil {
 			return out, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "documents: unknown kind %.40q", one.Kind)
 		}
-		_, err := docs.Write(ctx, ledger.Change{ID: one.ID, Expect: ledger.Absent, Bytes: one.Bytes})
-		var conflict *ledger.ConflictError
-		switch {
-		case errors.As(err, &conflict):
-			out.Kept++
-		case err != nil:
-			return out, problem(err)
-		default:
+		var written bool
+		if one.Revision != 0 {
+			written, err = docs.Restore(ctx, ledger.Document{ID: one.ID, Revision: one.Revision, Bytes: one.Bytes})
+		} else { // from an earlier cutoverctl
+			_, err = docs.Write(ctx, ledger.Change{ID: one.ID, Expect: ledger.Absent, Bytes: one.Bytes})
+			written = err == nil
+		}
+		switch _, conflict := errors.AsType[*ledger.ConflictError](err); {
+		case written:
 			out.Written++
+		case err == nil || conflict:
+			out.Kept++
+		default:
+			return out, problem(err)
 		}
 	}
 	if in.Last {

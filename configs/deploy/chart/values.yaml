@@ -1,12 +1,12 @@
 image: { repository: sipedge, tag: latest, pullPolicy: IfNotPresent }   # build it with ./integration/package
-replicas: 2                       # each replica requires its own node
+replicas: 3                       # each requires its own node; removing a failed edge automatically takes a majority
 nodeSelector: {}
 tolerations: []
 
 # The configuration for all edges; see `sipedge manual edge`. The chart sets EDGE_ID to the pod name, which is
 # stable across restarts, and HOST_IP to the node's address.
 config: |
-  edge: { id: "${EDGE_ID}", data_dir: /var/lib/sipedge, token_keys: [ "file:token.key" ] }
+  edge: { id: "${EDGE_ID}", data_dir: /var/lib/sipedge, token_keys: [ "file:token.key" ], peer_listen: "${HOST_IP}:8079" }
   sip: { listen: [ { transport: udp, address: "${HOST_IP}:5060" }, { transport: tcp, address: "${HOST_IP}:5060" } ] }
   redis: { addresses: [ "redis:6379" ] }
   trunks: [ { id: carrier, sources: [ "192.0.2.0/24" ], default_country: US } ]
@@ -14,6 +14,7 @@ config: |
     - { id: legacy-main, authority: legacy, gateways: [ { id: legacy-a, uri: "sip:198.51.100.20:5060" } ] }
     - { id: speakops-main, authority: speakops, gateways: [ { id: speakops-a, uri: "sip:203.0.113.30:5060" } ] }
   defaults: { legacy: legacy-main, speakops: speakops-main }
+  cutover: { silent_edge: remove }
 
 # A Secret whose keys are mounted as files next to the configuration. token.key is a 32-byte key shared by all edges:
 #   kubectl create secret generic sipedge --from-literal=token.key=$(openssl rand -hex 32)

@@ -4,6 +4,9 @@ edge:
   id: {{.Edge}}
   data_dir: {{.Dir}}/data
   token_keys: [ "file:token.key" ]      # must be identical on every edge
+{{- if not (or .Listen.Addr.IsLoopback .Listen.Addr.IsUnspecified)}}
+  peer_listen: "{{.PeerListen}}"        # where the other edges reach this one; open it only to them
+{{- end}}
 
 sip:
   listen:                               # the address that carriers and gateways use to reach this edge
@@ -32,6 +35,7 @@ defaults: { legacy: legacy-main, speakops: speakops-main }
 cutover:
   override_max: 24h                     # a longer override requires a second person's approval
   preflight: hold                       # do not flip while the new side is down and the old side works
+  silent_edge: remove                   # an edge that stops responding does not block cutovers
   accepted_warnings: [ no_replica ]     # this Redis has no replica; remove this line when you add one
   test_trunk: self-test                 # a rehearsal calls the cutover's first number on each side; both must answer
 

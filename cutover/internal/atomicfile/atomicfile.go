@@ -55,6 +55,9 @@ func Create(files records.Files, name string, text []byte) (records.File, error)
 
 // Read returns what a file holds, nil when there is none.
 func Read(files records.Files, name string) ([]byte, error) {
+	if wrapper, ok := files.(interface{ Unwrap() records.Files }); ok {
+		files = wrapper.Unwrap()
+	}
 	if _, onDisk := files.(records.Disk); onDisk {
 		text, err := os.ReadFile(name)
 		if errors.Is(err, fs.ErrNotExist) {

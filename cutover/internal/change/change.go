@@ -86,6 +86,7 @@ type Service struct {
 	approvals *docstore.Collection[Approvals]
 	log       *docstore.Log
 	rules     atomic.Pointer[Rules]
+	abandoned abandonments
 	onRearm   func(ctx context.Context, id string) error
 }
 

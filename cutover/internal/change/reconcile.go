@@ -100,6 +100,8 @@ func (s *Service) decide(ctx context.Context, st *State, q orders.Request, known
 	status, prepared := &st.Status, s.cfg.Fleet.Pair().Prepared
 	if known.revision == q.Revision {
 		why = known.reason
+	} else {
+		why = s.abandoned.reason(q.Revision, status)
 	}
 	switch aborted := slices.Contains(status.Aborted, q.Revision); {
 	case status.Pending != nil && status.Pending.ID == q.Revision:

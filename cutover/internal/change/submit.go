@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"time"
 
@@ -52,14 +53,20 @@ type Result struct {
 func (s *Service) Submit(ctx context.Context, b Batch) (r Result, err error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
-	cause := s.Register(ctx, b)
-	if err = cause; err == nil {
+	var known failure
+	if err = s.Register(ctx, b); err == nil {
 		r.Change, r.Err = s.Propose(ctx, b)
-		cause = r.Err
+		known = failureOf(b.Revision, r.Err)
+	} else {
+		known = failure{b.Revision, fmt.Sprintf("%.900s", err)}
+	}
+	cause := cmp.Or(err, r.Err)
+	if cause != nil {
+		s.abandon(b, known)
 	}
 	if !Unconfirmed(cause) {
 		for _, c := range b.Changes { // the sweeper records what this does not
-			s.log.Failure("cannot record the outcome of a change yet", s.await(ctx, c.State.ID(), b.Revision, failureOf(b.Revision, cause)), "cutover", c.State.ID())
+			s.log.Failure("cannot record the outcome of a change yet", s.await(ctx, c.State.ID(), b.Revision, known), "cutover", c.State.ID())
 		}
 	}
 	return r, err
@@ -120,6 +127,9 @@ func (s *Service) Propose(ctx context.Context, b Batch) (*runner.Change, error) 
 			list, err := cutover.NewList(st.Order().Numbers)
 			if err == nil {
 				_, _, err = s.cfg.Orders.GetCutover(ctx, string(plan.ID)) // it may have been deleted
+			}
+			if Unconfirmed(err) {
+				err = &runner.NotAcceptedError{ID: b.Revision, Why: "it could not be proposed: " + err.Error(), Interrupted: true}
 			}
 			if err != nil {
 				return nil, err

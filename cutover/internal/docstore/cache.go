@@ -58,7 +58,7 @@ func (c *cache[T]) takeStale() (ids []string, all bool) {
 
 // Open implements Reader.
 func (c *Collection[T]) Open(ctx context.Context) (open []Doc[T], err error) {
-	if err := c.store.catchUp(ctx, c.docs); err != nil {
+	if err := c.store.catchUp(ctx, c.kind); err != nil {
 		return nil, err
 	}
 	err = c.withCache(ctx, func(m *cache[T]) error {
@@ -84,7 +84,7 @@ func (c *Collection[T]) Open(ctx context.Context) (open []Doc[T], err error) {
 
 // All implements Reader.
 func (c *Collection[T]) All(ctx context.Context) ([]Doc[T], error) {
-	if err := c.store.catchUp(ctx, c.docs); err != nil {
+	if err := c.store.catchUp(ctx, c.kind); err != nil {
 		return nil, err
 	}
 	return c.list(ctx, 0, nil)
@@ -135,7 +135,7 @@ func (c *Collection[T]) Lookup(ctx context.Context, ids []string) ([]Doc[T], err
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	if err := c.store.catchUp(ctx, c.docs); err != nil {
+	if err := c.store.catchUp(ctx, c.kind); err != nil {
 		return nil, err
 	}
 	return c.lookup(ctx, ids)

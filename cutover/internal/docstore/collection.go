@@ -99,7 +99,13 @@ func (c *Collection[T]) Reader() Reader[T] { return struct{ Reader[T] }{c} }
 
 // Get implements Reader.
 func (c *Collection[T]) Get(ctx context.Context, id string) (Doc[T], error) {
+	unverified := c.store.unverified(c.kind) // before the read, which a restore may overtake
 	raw, ok, err := c.docs.Read(ctx, id)
+	if err == nil && !ok && (unverified || c.store.unverified(c.kind)) {
+		if err = c.store.awaitVerified(ctx, c.kind); err == nil {
+			raw, ok, err = c.docs.Read(ctx, id)
+		}
+	}
 	if err != nil || !ok {
 		return Absent[T](id), err
 	}

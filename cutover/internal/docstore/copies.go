@@ -82,6 +82,11 @@ func ReadCopies(r io.Reader) (Batch, error) {
 // documents no operator could act on it.
 func (s *Store) Copier(disk Disk, kinds []string) Worker {
 	c := &copier{store: s, disk: disk, kinds: kinds}
+	if f, err := disk.OpenDocuments(); err == nil {
+		size, _ := f.Size() // run reports a file that cannot be read
+		c.verified(lastCheckpoint(f, size).Position.Generation.Number)
+		_ = f.Close()
+	}
 	return Worker{Name: "copy documents", On: append(slices.Clone(kinds), ChainTopic), Gap: min(copyInterval, 4*s.cfg.Retry), Run: c.run,
 		Enabled: func() bool { return s.cfg.Edge.View().Recovered }}
 }
@@ -93,9 +98,13 @@ type copier struct {
 	lossFound time.Time
 }
 
+// verified records that this edge has no document to add to Redis in that generation.
+func (c *copier) verified(generation uint64) { c.store.copied.Store(&copyState{c.kinds, generation}) }
+
 func (c *copier) run(ctx context.Context, pass *Pass) error {
 	f, err := c.disk.OpenDocuments()
 	if err != nil {
+		c.verified(0)
 		return err
 	}
 	defer f.Close()
@@ -114,6 +123,7 @@ func (c *copier) run(ctx context.Context, pass *Pass) error {
 			return err // the copy stays as it is until Redis has the documents again
 		}
 	}
+	c.verified(changes.Next.Generation.Number)
 	if last == (checkpoint{}) {
 		if err := c.store.reindex(ctx); err != nil {
 			return err
@@ -241,7 +251,7 @@ func (c *copier) restoreIfLost(ctx context.Context, file io.Reader, generation u
 	written := 0
 	for _, kind := range c.kinds {
 		for id, doc := range kept.Documents[kind] {
-			ok, err := restore(ctx, s.kinds[kind].docs, id, doc)
+			ok, err := s.kinds[kind].docs.Restore(ctx, ledger.Document{ID: id, Revision: doc.Revision, Bytes: doc.Bytes})
 			if err != nil {
 				return false, err
 			}
@@ -256,19 +266,4 @@ func (c *copier) restoreIfLost(ctx context.Context, file io.Reader, generation u
 	s.log.Warn("restored lost documents from the local copy", "documents", written)
 	return true, s.Journal().Append(ctx, ledger.Note{Kind: "documents_restored", Who: string(s.cfg.Edge.Self()),
 		Detail: Detail(Fields{"documents": written, "from": fmt.Sprintf("generation %d", kept.Generation)})})
-}
-
-// restore writes a copy unless Redis has the same or a newer revision. Other edges may do the same:
-// whatever was written after the loss is newer than every copy.
-func restore(ctx context.Context, docs *ledger.Documents, id string, kept Copy) (written bool, err error) {
-	current, exists, err := docs.Read(ctx, id)
-	if err != nil || exists && current.Revision >= kept.Revision {
-		return false, err
-	}
-	expect := ledger.Absent
-	if exists {
-		expect = ledger.Expect(current.Revision)
-	}
-	_, err = docs.Write(ctx, ledger.Change{ID: id, Expect: expect, Bytes: kept.Bytes})
-	return err == nil, IgnoreConflict(err)
 }

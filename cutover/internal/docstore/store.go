@@ -63,8 +63,9 @@ type Store struct {
 	kinds    map[string]*kind
 	parts    map[string][]purgeFunc // by the kind that they are a part of
 	topics   topics
-	wrote    signal      // raised by this edge's writes
-	indexDue atomic.Bool // the index has to be compared with the documents
+	wrote    signal                    // raised by this edge's writes
+	copied   atomic.Pointer[copyState] // nil until there is a copier
+	indexDue atomic.Bool               // the index has to be compared with the documents
 
 	syncing   *semaphore.Weighted // serializes reads of the feed and guards the fields below
 	position  ledger.FeedPosition
@@ -191,12 +192,17 @@ func (s *Store) sync(ctx context.Context) (complete bool, err error) {
 }
 
 // catchUp makes every write to one kind that preceded the call visible to its cache.
-func (s *Store) catchUp(ctx context.Context, docs *ledger.Documents) error {
+func (s *Store) catchUp(ctx context.Context, kind string) error {
 	complete, err := s.sync(ctx)
+	if err == nil && s.unverified(kind) {
+		if err = s.awaitVerified(ctx, kind); err == nil {
+			complete, err = s.sync(ctx)
+		}
+	}
 	if err != nil || complete {
 		return err
 	}
-	if err := docs.Reindex(ctx); err != nil {
+	if err := s.kinds[kind].docs.Reindex(ctx); err != nil {
 		return err
 	}
 	_, err = s.sync(ctx)

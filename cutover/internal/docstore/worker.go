@@ -212,5 +212,5 @@ func (h *leaseHolder) release() {
 func notReady(err error) bool {
 	_, empty := errors.AsType[*ledger.EmptyError](err)
 	_, recovering := errors.AsType[*ledger.UnrecoveredError](err)
-	return empty || recovering
+	return empty || recovering || errors.Is(err, ErrRestoring)
 }

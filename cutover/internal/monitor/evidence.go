@@ -3,7 +3,9 @@ package monitor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
@@ -12,6 +14,7 @@ import (
 	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/cutover/runner"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -31,7 +34,7 @@ type Tally struct {
 type EvidenceConfig struct {
 	Cutovers  Cutovers
 	Submitter Submitter
-	Self      func() cutover.MemberID
+	Fleet     Fleet
 	// CarrierReportsPorted reports whether an order's activation came from its carrier.
 	CarrierReportsPorted func(ctx context.Context, order string) (bool, error)
 	// Grace is how long a flip is left to the edge that counted the deciding signal.
@@ -43,13 +46,15 @@ type Evidence struct {
 	cfg     EvidenceConfig
 	tallies *docstore.Collection[Tally]
 	journal docstore.Journal
+	log     *docstore.Log
 	now     func() time.Time
 	paged   map[cutover.ID]time.Time // the closed window that the worker has raised an alert for
+	blocked sync.Map                 // the keys of flip_blocked alerts that still apply
 }
 
 // NewEvidence returns an Evidence and claims its documents in store.
 func NewEvidence(store *docstore.Store, cfg EvidenceConfig) *Evidence {
-	return &Evidence{cfg: cfg, tallies: docstore.Claim[Tally](store, tallyKind, nil).PartOf(orders.PlanKind), journal: store.Journal(), now: store.Now}
+	return &Evidence{cfg: cfg, tallies: docstore.Claim[Tally](store, tallyKind, nil).PartOf(orders.PlanKind), journal: store.Journal(), log: store.Log(), now: store.Now}
 }
 
 // Forget deletes the evidence for a cutover. Evidence from before a rollback must not flip it again.
@@ -63,7 +68,7 @@ func (e *Evidence) Count(ctx context.Context, who, id string, signal order.Signa
 	if now := e.now(); !signal.Seen && (signal.At.IsZero() || signal.At.After(now)) {
 		signal.At = now
 	}
-	signal.Edge = string(e.cfg.Self())
+	signal.Edge = string(e.cfg.Fleet.Self())
 	var st *change.State
 	_, err = e.tallies.Update(ctx, id, func(doc *docstore.Doc[Tally]) (note ledger.Note, err error) {
 		if st, err = e.cfg.Cutovers.State(ctx, id); err != nil {
@@ -85,7 +90,8 @@ func (e *Evidence) Count(ctx context.Context, who, id string, signal order.Signa
 	case err != nil:
 		return order.Verdict{}, err
 	case verdict.Met:
-		return verdict, e.flipIfProven(ctx, st)
+		// The signal is stored, so it is accepted. The worker retries a flip that fails.
+		e.log.Failure("cannot flip a proven port yet", e.flipIfProven(ctx, st), "cutover", id)
 	case signal.Seen && verdict.News:
 		return verdict, e.alertOnCalls(ctx, st, &verdict)
 	}
@@ -214,6 +220,9 @@ func (e *Evidence) flipIfProven(ctx context.Context, st *change.State) error {
 	if _, err := st.Plan().FlipAt(st.Status.Now.Add(st.Status.Committed.Fleet.Lead)); err != nil {
 		return err
 	}
+	if err := e.checkFleet(ctx, st); err != nil {
+		return err
+	}
 	result, err := e.cfg.Submitter.Submit(ctx, change.NewBatch("evidence", change.Change{State: st, Action: change.Flip}))
 	if err != nil || result.Err == nil {
 		return err
@@ -222,6 +231,28 @@ func (e *Evidence) flipIfProven(ctx context.Context, st *change.State) error {
 		return nil // another edge saw the same calls and was faster
 	}
 	return result.Err
+}
+
+// checkFleet pages an operator and returns an error if an edge that has to agree to the flip is
+// not responding. A proposal would only time out.
+func (e *Evidence) checkFleet(ctx context.Context, st *change.State) error {
+	beats, err := e.cfg.Fleet.Fleet(ctx)
+	for _, b := range beats {
+		if st.Status.Now.Sub(b.At) > runner.Missing && slices.Contains(orders.LiveMembers(&st.Status), b.Edge) {
+			id := string(st.ID())
+			text := fmt.Sprintf("the port of cutover %s is complete, but it cannot flip while %s is not responding. It flips when that edge returns or is removed. If it is permanently gone: %s", id, b.Edge.Name(), b.Edge.OffCommand())
+			key := id + "/" + string(b.Edge)
+			if _, paged := e.blocked.Load(key); !paged {
+				if err := e.alert(ctx, st, "flip_blocked", key, text); err != nil {
+					return err
+				}
+				e.blocked.Store(key, true)
+			}
+			return errors.New(text)
+		}
+	}
+	e.blocked.Clear()
+	return err
 }
 
 // activationCounts reports that all numbers were reported active (activation_seen) after the last

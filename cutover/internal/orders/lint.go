@@ -133,7 +133,7 @@ func (l *Linter) facts(ctx context.Context, o *order.Order) (*order.Facts, error
 }
 
 func edgeFacts(b *runner.Beat) order.EdgeFacts {
-	e := order.EdgeFacts{ID: b.Edge, Heartbeat: b.At, Error: b.ClockError, TestCarrier: b.TestCarrier, IgnoresDestinations: !b.Destinations}
+	e := order.EdgeFacts{ID: b.Edge, Heartbeat: b.At, Error: b.ClockError, TestCarrier: b.TestCarrier, IgnoresDestinations: !b.Destinations, Unsynchronized: b.Unsynchronized}
 	if b.TableAge < runner.NeverComplete {
 		e.Table = b.At.Add(-b.TableAge)
 	}

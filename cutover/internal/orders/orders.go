@@ -35,23 +35,25 @@ type Table interface {
 
 // Service owns orders, plans and details. It is safe for concurrent use.
 type Service struct {
-	orders    *docstore.Collection[OrderData]
-	plans     *docstore.Collection[PlanData]
-	details   *docstore.Collection[order.Details]
-	messenger *Messenger
-	clock     Clock
-	table     Table
-	journal   docstore.Journal
-	log       *docstore.Log
+	orders          *docstore.Collection[OrderData]
+	plans           *docstore.Collection[PlanData]
+	details         *docstore.Collection[order.Details]
+	messenger       *Messenger
+	clock           Clock
+	table           Table
+	journal         docstore.Journal
+	unlessRestoring func(ctx context.Context, notFound error) error
+	log             *docstore.Log
 }
 
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, clock Clock, table Table) *Service {
 	s := &Service{
-		orders:  docstore.Claim(store, OrderKind, (*OrderData).Finished),
-		plans:   docstore.Claim(store, PlanKind, func(p *PlanData) bool { return p.Ended != "" }),
-		details: docstore.Claim[order.Details](store, detailsKind, nil).PartOf(OrderKind),
-		clock:   clock, table: table, journal: store.Journal(), log: store.Log(),
+		unlessRestoring: store.UnlessRestoring,
+		orders:          docstore.Claim(store, OrderKind, (*OrderData).Finished),
+		plans:           docstore.Claim(store, PlanKind, func(p *PlanData) bool { return p.Ended != "" }),
+		details:         docstore.Claim[order.Details](store, detailsKind, nil).PartOf(OrderKind),
+		clock:           clock, table: table, journal: store.Journal(), log: store.Log(),
 	}
 	s.messenger = newMessenger(store, s.Orders(), s.Details())
 	return s
@@ -75,7 +77,7 @@ func (s *Service) now() time.Time { return s.clock.Now().Mid().UTC() }
 func (s *Service) Get(ctx context.Context, id string) (Order, error) {
 	o, err := s.orders.Get(ctx, id)
 	if err == nil && !o.Exists() {
-		err = errUnknownOrder(id)
+		err = s.unlessRestoring(ctx, errUnknownOrder(id))
 	}
 	return o, err
 }
@@ -86,7 +88,7 @@ func (s *Service) GetCutover(ctx context.Context, id string) (o Order, p Plan, e
 		return o, p, err
 	}
 	if !p.Exists() {
-		return o, p, Errorf(UnknownCutover, "cutover %.80s not found; to list cutovers: cutoverctl cutovers", id)
+		return o, p, s.unlessRestoring(ctx, Errorf(UnknownCutover, "cutover %.80s not found; to list cutovers: cutoverctl cutovers", id))
 	}
 	o, err = s.Get(ctx, string(p.Value.Plan.Order))
 	return o, p, err

@@ -9,6 +9,7 @@
 --   put, put_unindexed, delete
 --             4 id  5 expected revision ('' for any, 'absent')  6 bytes  7 operation
 --             8 its fingerprint  9.. a journal entry: kind, then names and values
+--   restore   4 id  5 revision  6 bytes  7, 8 ''; keeps the revision, and a newer document
 --   get       4 id
 --   fetch     4.. ids
 --   list, revisions, open, reindex, prune
@@ -135,11 +136,13 @@ local had = call('HGET', extra, id)
 local before = revision_of(had)
 local first = repeated(ARGV[7], ARGV[8])
 if first then return first end
-if expect ~= '' and (expect == 'absent' and had or expect ~= 'absent' and expect ~= before) then
+if verb == 'restore' then
+  if tonumber(before) >= tonumber(expect) then return answer('conflict', 'revision', before) end
+elseif expect ~= '' and (expect == 'absent' and had or expect ~= 'absent' and expect ~= before) then
   return answer('conflict', 'revision', before)
 end
 if verb == 'delete' and not had then return answer('absent') end
-local revision = whole(math.max(tonumber(before) + 1, now))
+local revision = verb == 'restore' and expect or whole(math.max(tonumber(before) + 1, now))
 if noted then
   local entry = {}
   for i = 10, #ARGV do entry[#entry + 1] = ARGV[i] end

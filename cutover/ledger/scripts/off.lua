@@ -17,6 +17,24 @@ if ARGV[7] == 'leave' then
   local meta = meta_of(get('committed'))
   if meta and has(meta.members, edge) and not live_but(edge) then return answer('member', 'edge', edge, 'problem', 'last') end
 end
+
+-- Every clean stop adds an identity. One that a revision has removed needs no entry: if its
+-- journal turns up, it finds that the chain went on without it. Heartbeats go after an hour,
+-- and entries when they are that old and there are many.
+local function prune()
+  local committed, pending = meta_of(get('committed')), meta_of(get('pending'))
+  local all, crowded = hash_of(K.off), call('HLEN', K.off) >= 256
+  for member, value in pairs(all) do
+    local old = now - tonumber(string.match(value, '^%d* (%d+)') or whole(now)) > 3600000000
+    if old and not has(committed.members, member) and not (pending and has(pending.members, member)) then
+      call('HDEL', K.beats, member)
+      if crowded then call('HDEL', K.off, member) end
+    end
+  end
+  count('off')
+end
+if recovered and get('committed') ~= '' then prune() end
+
 local was = call('HGET', K.off, edge)
 -- The word may be completed, never changed.
 local repeats = was and (stopped == '' or string.match(was, '^(%d*) ') ~= '')

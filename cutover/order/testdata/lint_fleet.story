@@ -6,7 +6,7 @@ edge e1 joined=9s
 lint ->
 	error edge_missing (e1~1): No heartbeat for 9s, since 2026-03-02T14:59:51Z. Start the edge, or if it is permanently stopped: cutoverctl edges declare-off e1~1 --reason "permanently stopped"
 edge e1 heartbeat=9s error=10s
-edge e2 error=600ms table=20m
+edge e2 error=600ms table=20m no_ntp
 edge e3 notready=clock_resumed table=never
 store unrecovered pending=r9 replicas=0
 lint ->
@@ -19,6 +19,7 @@ lint ->
 	error guard_small (guard): The fleet's guard time is 1s, but the current clock error requires at least 20s. Synchronize the clocks and check the latency to Redis: cutoverctl edges
 	warning revision_pending (r9): An earlier change (r9) is still pending. Wait for it to finish, or see which edge it is waiting for: cutoverctl store status
 	warning no_replica (store): Redis has no replica. Add one, or list no_replica in cutover.accepted_warnings
+	warning clock_unsynchronized (fleet): The host clock is not synchronized on e2. Run NTP or chrony on every host, including the Redis hosts
 edge all off
 store replicas=1
 lint ->

@@ -128,6 +128,7 @@ func (f Office) act(ctx context.Context, by admin.Person, id string, action orde
 	switch rejected, aborted := errors.AsType[*runner.NotAcceptedError](result.Err); {
 	case aborted:
 		view.State, view.Says = "aborted", rejected.Error()
+		view.Retry = rejected.Interrupted || len(rejected.Silent) > 0 && f.members.Removes()
 		for _, edge := range rejected.Silent {
 			view.Missing = append(view.Missing, admin.Missing{Edge: string(edge.Edge), Because: edge.Why, Heartbeat: optional(edge.Last)})
 		}
@@ -136,6 +137,11 @@ func (f Office) act(ctx context.Context, by admin.Person, id string, action orde
 	case result.Err != nil:
 		return view, refusal(result.Err)
 	}
-	view.Cutover, err = f.Cutover(context.WithoutCancel(ctx), id)
-	return view, err
+	// The outcome stands even if Redis fails now.
+	reading, cancel := context.WithTimeout(context.WithoutCancel(ctx), change.Timeout/4)
+	defer cancel()
+	if view.Cutover, err = f.Cutover(reading, id); err != nil {
+		view.Cutover = admin.Cutover{Cutover: id, Order: c.State.OrderDoc.ID}
+	}
+	return view, nil
 }

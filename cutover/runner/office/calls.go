@@ -46,8 +46,11 @@ func (f Office) Unplanned(ctx context.Context, n routing.PublicNumber, known boo
 	return f.unplanned.Report(ctx, n, known, networks)
 }
 
-// TellTests adds the results of this edge's test calls to its heartbeat.
-func (f Office) TellTests(b *runner.Beat) { f.tester.Report(b) }
+// TellTests adds the results of this edge's test calls, and its view of the other edges, to its heartbeat.
+func (f Office) TellTests(b *runner.Beat) {
+	f.tester.Report(b)
+	f.members.FillHeartbeat(b)
+}
 
 // HasTestCalls reports whether a test call through a carrier arrived recently. It takes no lock.
 func (f Office) HasTestCalls() bool { return f.tester.Recognizer().Active() }

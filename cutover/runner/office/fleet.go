@@ -31,7 +31,8 @@ func (f Office) Edges(ctx context.Context) ([]admin.FleetEdge, error) {
 	heard := map[cutover.MemberID]bool{}
 	for i := range beats {
 		heard[beats[i].Edge] = true
-		if s.Committed.Has(beats[i].Edge) || s.Now.Sub(beats[i].At) < time.Hour {
+		succeeded := slices.ContainsFunc(beats, func(b runner.Beat) bool { return b.Edge.Name() == beats[i].Edge.Name() && b.At.After(beats[i].At) })
+		if s.Committed.Has(beats[i].Edge) || s.Now.Sub(beats[i].At) < time.Hour && (!succeeded || !slices.Contains(s.Off, beats[i].Edge)) {
 			out = append(out, f.edgeView(&beats[i], &s))
 		}
 	}
@@ -51,7 +52,7 @@ func (f Office) edgeView(b *runner.Beat, s *ledger.Status) admin.FleetEdge {
 	e := admin.FleetEdge{
 		Edge: string(b.Edge), Self: b.Edge == f.opts.Runner.Self(), Member: s.Committed.Has(b.Edge), Off: slices.Contains(s.Off, b.Edge),
 		Ready: b.Serving, Because: b.Why, Heartbeat: &at, ClockError: b.ClockError.Seconds(), TableAge: b.TableAge.Seconds(),
-		Committed: b.Number, Dialogs: b.Dialogs, Held: b.Held, Admin: b.Admin,
+		Committed: b.Number, Dialogs: b.Dialogs, Held: b.Held, Admin: b.Admin, Standby: b.Standby, Disk: b.Disk,
 	}
 	if age := s.Now.Sub(b.At); age > runner.Missing {
 		e.Ready, e.Because = false, "no heartbeat for "+age.Round(time.Second).String()
@@ -142,6 +143,9 @@ func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d 
 	at := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == id })
 	if at >= 0 && s.Now.Sub(beats[at].At) < runner.Missing && beats[at].Serving {
 		return admin.NewProblem(http.StatusConflict, "edge_alive", "edge %s sent a heartbeat %s ago and is taking calls; stop it first", edge, s.Now.Sub(beats[at].At).Round(time.Millisecond))
+	}
+	if d.Stopped, err = f.fence(ctx, id, d.Stopped); err != nil {
+		return err
 	}
 	if err := f.opts.Runner.DeclareOff(ctx, by.Name, id, d.Reason, d.Stopped); err != nil {
 		return refusal(err)

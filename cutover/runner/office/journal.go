@@ -38,6 +38,13 @@ func (f Office) Verify(ctx context.Context) (admin.JournalVerdict, error) {
 	for _, b := range v.Breaks {
 		view.Breaks = append(view.Breaks, b.String())
 	}
+	for _, g := range v.Gaps {
+		if g.After == "" {
+			view.Gaps = append(view.Gaps, "Redis lost all entries before "+g.Resumes+". To restore them: cutoverctl restore FILE")
+		} else {
+			view.Gaps = append(view.Gaps, "entries up to "+g.After+" were restored from a backup; any between that and "+g.Resumes+" are lost")
+		}
+	}
 	for _, l := range v.Lost {
 		view.Lost = append(view.Lost, fmt.Sprintf("%s had seen entries up to %s, but the recovered Redis only had entries up to %s (%s)", l.Edge, l.Seen.ID, l.Kept.ID, l.Recovered))
 	}

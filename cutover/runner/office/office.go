@@ -3,6 +3,7 @@ package office
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -11,9 +12,12 @@ import (
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
 	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/internal/docstore"
+	"github.com/speakops/sipedge/cutover/internal/emergency"
 	"github.com/speakops/sipedge/cutover/internal/lookup"
+	"github.com/speakops/sipedge/cutover/internal/membership"
 	"github.com/speakops/sipedge/cutover/internal/monitor"
 	"github.com/speakops/sipedge/cutover/internal/orders"
+	"github.com/speakops/sipedge/cutover/internal/peer"
 	"github.com/speakops/sipedge/cutover/internal/portouts"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -52,6 +56,11 @@ type Office struct {
 	links    *carriersync.Links
 	carriers *carriersync.Service
 
+	peering   *atomic.Pointer[Peering]
+	network   *peer.Network
+	members   *membership.Service
+	emergency *emergency.Service
+
 	journal *journalIndex
 	beats   *beatHistory
 }
@@ -83,7 +92,7 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.settler = change.NewSettler(store, change.SettlerConfig{Service: f.changes, Writer: o.Writer, Table: o.Table, SyncStates: f.records.Sync, Interval: o.Every})
 	f.batches = &batch.Service{Changes: f.changes, Plans: f.orders, InCutover: o.Runner.In, Lint: f.linter.Lint, Rehearse: f.rehearser.Rehearse}
 
-	f.evidence = monitor.NewEvidence(store, monitor.EvidenceConfig{Cutovers: f.changes, Submitter: f.changes, Self: o.Runner.Self, CarrierReportsPorted: f.links.ReportsPorted, Grace: o.Every})
+	f.evidence = monitor.NewEvidence(store, monitor.EvidenceConfig{Cutovers: f.changes, Submitter: f.changes, Fleet: o.Runner, CarrierReportsPorted: f.links.ReportsPorted, Grace: o.Every})
 	f.tester = monitor.NewTester(store.Log(), monitor.TesterConfig{Cutovers: f.changes, Fleet: o.Runner, Clock: o.Clock,
 		LastCall: lastCall(o.Calls), Call: o.Listen, Carrier: o.Carrier, Past: pastCalls(o.Past)})
 	f.judge = monitor.NewJudge(store, monitor.JudgeConfig{Cutovers: f.changes, Rollbacks: f.changes, Fleet: o.Runner, Clock: o.Clock, Calls: callSeconds(o.Calls), Call: o.Listen})
@@ -101,6 +110,12 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 	f.lookups = lookup.New(store, lookup.Config{Ledger: o.Chain, Table: o.Table, Orders: f.orders.Orders(), PortOuts: f.portOuts.Requests(), Cutovers: f.changes, Evidence: f.evidence})
 	f.linter.Lookups = f.lookups.Facts
 
+	f.peering = new(atomic.Pointer[Peering])
+	f.peering.Store(&Peering{})
+	f.network = peer.New(func() [][32]byte { return f.peering.Load().Keys })
+	f.members = membership.New(membership.Config{Edge: o.Runner, Network: f.network, Leave: o.Chain.Leave, Alert: store.Journal().AlertOnce, Now: now, Log: store.Log()})
+	f.emergency = emergency.New(store, emergency.Config{Edge: o.Runner, Network: f.network, Peers: f.members.Peers, Refusal: f.emergencyRefusal})
+
 	f.changes.OnRearm(f.evidence.Forget)
 
 	f.Adjust(o.SecondPerson, o.SettleGrace)
@@ -110,12 +125,15 @@ func newOffice(o Options, now func() time.Time) (*Office, error) {
 // Run does the background work until ctx is done.
 func (f *Office) Run(ctx context.Context) error {
 	var wg sync.WaitGroup
+	defer f.network.Close()
 	defer wg.Wait()
+	wg.Go(func() { f.members.Run(ctx) })
+	wg.Go(func() { f.emergency.Run(ctx) })
 	wg.Go(func() { f.carriers.FetchNotified(ctx) })
-	return f.store.Run(ctx, append(append(f.lookups.Workers(), f.orders.Messenger().Workers()...),
+	return f.store.Run(ctx, append(slices.Concat(f.lookups.Workers(), f.orders.Messenger().Workers(), f.emergency.Workers()),
 		f.store.Copier(f.opts.Runner, Lasting), f.journalWorker(),
 		f.rehearser.Worker(),
-		f.sweeper.Worker(), f.settler.Worker(),
+		f.sweeper.Worker(), f.changes.Recorder(), f.settler.Worker(),
 		f.evidence.Worker(), f.tester.Worker(), f.judge.Worker(), f.preflight.Worker(),
 		f.portOuts.Worker(),
 		f.carriers.NewPoller().Worker(), f.carriers.Importer(), f.carriers.ActivationWorker())...)
@@ -123,7 +141,7 @@ func (f *Office) Run(ctx context.Context) error {
 
 // Resources returns what the office adds to the admin API.
 func (f *Office) Resources() []admin.Resource {
-	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
+	return []admin.Resource{admin.OrdersBy(f), admin.DetailsBy(f), admin.CarriersBy(f), admin.PortOutsBy(f), admin.ActivationsBy(f), admin.PortabilityBy(f), admin.CutoversOf(f), admin.CutoversBy(f), admin.PlansRemovedBy(f), admin.EvidenceBy(f), admin.FleetOf(f), admin.EmergenciesBy(f), admin.JournalOf(f), admin.NotesBy(f), admin.NumberHistoryOf(f),
 		admin.BatchesBy(f), admin.RehearsalsOf(f), admin.CarrierAccountsOf(f), admin.CustomerAccountsIn(f), admin.LookupsBy(f), admin.CustomerMessagesBy(f)}
 }
 

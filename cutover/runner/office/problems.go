@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"regexp"
+	"time"
 
 	"github.com/speakops/sipedge/cutover/internal/carrier/fetch"
 	"github.com/speakops/sipedge/cutover/internal/carriersync"
@@ -85,6 +86,9 @@ func problem(err error) error {
 		if t.matches(err) {
 			return admin.NewProblem(t.status, t.because, "%s", ledgerPrefix.ReplaceAllString(err.Error(), ""))
 		}
+	}
+	if errors.Is(err, docstore.ErrRestoring) {
+		return admin.NewProblem(http.StatusServiceUnavailable, "store_unrecovered", "%s", docstore.ErrRestoring).RetryAfter(2 * time.Second)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		return admin.NewProblem(http.StatusServiceUnavailable, "too_slow", "Redis did not respond in time; try again")

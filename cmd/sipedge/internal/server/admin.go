@@ -29,7 +29,7 @@ func openAdmin(ctx context.Context, cfg *configs.Edge, m *member, files *recordF
 	}
 	edge := m.edge
 	p := admin.Parts{
-		Health: health{edge, files, m.clock, m.tracker.UnplannedPorts}, Log: log, Panicked: edge.Metrics().Panicked, Routes: admin.Profiles(),
+		Health: health{edge, files, m.clock, m.tracker.UnplannedPorts, m.office.Degraded}, Peers: m.office.PeerHandler(), Log: log, Panicked: edge.Metrics().Panicked, Routes: admin.Profiles(),
 		Resources: append(resources,
 			admin.StatusOf(statusWithOverrides{m}), admin.GatewaysOf(edge), admin.TrunksOf(edge), admin.LimitsOf(edge), admin.OffendersOf(edge),
 			admin.ExplainBy(edge), admin.BuildInfo()),
@@ -83,6 +83,7 @@ type health struct {
 	files          *recordFiles
 	clock          *clock.Clock
 	unplannedPorts func() []string
+	fleet          func() []admin.Reason
 }
 
 // Health implements admin.Health.
@@ -106,5 +107,6 @@ func (h health) Health() admin.Report {
 	for _, detail := range h.unplannedPorts() {
 		degraded("ported_unplanned", detail)
 	}
+	r.Degraded = append(r.Degraded, h.fleet()...)
 	return r
 }

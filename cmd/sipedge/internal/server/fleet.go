@@ -56,7 +56,7 @@ func openMember(cfg *configs.Edge, rdb redis.UniversalClient, table *routing.Tab
 		Edge: cfg.Edge.ID, Dir: filepath.Join(cfg.Edge.DataDir, "cutover"), Chain: m.ledger, Clock: m.clock, Records: table, Log: log,
 		Fleet: cutover.Fleet{Guard: cfg.Cutover.Guard, Lead: cfg.Cutover.Lead, PrepareTimeout: cfg.Cutover.PrepareTimeout},
 		Auto:  cfg.Cutover.Init == "auto", MaxError: cfg.Clock.MaxError, SampleEvery: cfg.Clock.SampleEvery,
-		Webhooks: journalWebhooks(cfg),
+		Webhooks: journalWebhooks(cfg), Reserve: diskReserve, SettleGrace: cfg.Cutover.SettleGrace,
 		Tells: func(b *runner.Beat) {
 			b.Admin, b.Numbers, b.Writer = cfg.Admin.Listen.String(), table.Len(), cfg.Redis.Writer != nil
 			m.fillHeartbeat(b)
@@ -88,6 +88,7 @@ func (m *member) openOffice(cfg *configs.Edge, table *routing.Table, writer *fee
 		return err
 	}
 	m.office.SetSite(cfg.Cutover.AcceptedWarnings, cfg.Cutover.Preflight == "hold")
+	m.office.SetPeering(peering(cfg))
 	m.tracker.SetMonitor(m.office)
 	return m.office.SetLookups(lookupsOf(cfg))
 }
@@ -137,6 +138,7 @@ func (m *member) addMetrics(s *observe.Sources) {
 		return 0
 	}
 	s.NextStep = func() time.Duration { return m.nextFlip(0) }
+	s.Emergency = m.runner.EmergencyNumbers
 	s.TestCalls = m.tracker.TestCalls
 }
 

@@ -37,7 +37,7 @@ func TestHealthNamesAWrongStoreClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := health{healthy{}, d, c, func() []string { return nil }}
+	o := health{healthy{}, d, c, func() []string { return nil }, func() []admin.Reason { return nil }}
 	for by, want := range map[time.Duration]string{0: "", -10 * time.Minute: "differs by -10m0s"} {
 		c.Hear(clock.Reading{Store: time.Unix(1_800_000_000, 0).Add(by), Epoch: by.String(), Settled: true}, c.Mark())
 		r := o.Health()

@@ -26,7 +26,7 @@ import (
 
 // restartKeys are the keys and sections that take effect only after a restart.
 var restartKeys = []string{
-	"edge.id", "edge.data_dir", "redis", "numbers.snapshot_every", "clock.max_error", "clock.sample_every",
+	"edge.id", "edge.data_dir", "edge.peer_listen", "redis", "numbers.snapshot_every", "clock.max_error", "clock.sample_every",
 	"cutover.lead", "cutover.guard", "cutover.prepare_timeout", "cutover.init", "carriers.listen", "carriers.tls", "carriers.poll", "limits.conns", "admin.listen", "admin.insecure", "admin.oidc",
 	"telemetry.log.format", "telemetry.log.mask_numbers", "telemetry.prometheus", "telemetry.otlp", "telemetry.hep", "telemetry.ladders", "records",
 	"customers.status_page.listen", "customers.status_page.tls",
@@ -98,6 +98,7 @@ func (r *reloader) reload(ctx context.Context) (cfg *configs.Edge, waiting []str
 	r.access.Set(access.FromConfig(cfg), cmp.Or(admin.Actor(ctx), "SIGHUP"))
 	r.office.Adjust(cfg.Cutover.RequireSecondPerson, cfg.Cutover.SettleGrace)
 	r.office.SetSite(cfg.Cutover.AcceptedWarnings, cfg.Cutover.Preflight == "hold")
+	r.office.SetPeering(peering(cfg))
 	if !reflect.DeepEqual(old.Carriers.Accounts, cfg.Carriers.Accounts) {
 		err = r.office.SetCarriers(carriersOf(cfg))
 	}

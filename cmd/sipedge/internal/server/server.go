@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -123,10 +124,12 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 		return err
 	}
 	member.edge = edge
+	var restart atomic.Bool
+	handOver := func() { restart.Store(true); edge.HandOver() }
 	if o.HandOver {
 		detached, cancel := context.WithCancel(context.WithoutCancel(ctx))
 		defer cancel()
-		defer context.AfterFunc(ctx, func() { edge.HandOver(); cancel() })()
+		defer context.AfterFunc(ctx, func() { handOver(); cancel() })()
 		ctx = detached
 	}
 	limits, err := shared.New(rdb, cfg.Redis.Prefix, cfg.Edge.ID, shared.Options{Log: log})
@@ -156,7 +159,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	}
 	links := linkStore{rdb, cfg.Redis.Prefix + ":records:links", member.access}
 	resources := append(member.office.Resources(),
-		admin.BackupBy(backups), admin.LevelOf(level), admin.EventsOf(bus), admin.CutoverCallsOf(tracker.Calls), admin.NetworksOf(tracker.Networks),
+		admin.BackupBy(backups), admin.JournalRestoredBy(backups), admin.LevelOf(level), admin.EventsOf(bus), admin.CutoverCallsOf(tracker.Calls), admin.NetworksOf(tracker.Networks),
 		admin.LinksBy(links), admin.TestCallsBy(caller), admin.ReloadBy(reloader))
 	api, err := openAdmin(ctx, cfg, member, files, telemetry, log, append(resources, numberResources(table, numbers, writer, audit)...))
 	if err != nil {
@@ -192,9 +195,12 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error {
 		return servePublic(background, cfg.Customers.StatusPage.Listen, cfg.Customers.StatusPage.TLS, member.office.StatusPages(), log)
 	})
+	g.Go(func() error {
+		return servePublic(background, cfg.Edge.PeerListen, nil, member.office.PeerHandler(), log)
+	})
 	g.Go(func() error { return reloader.reloadOnSignal(background) })
 	g.Go(func() error { return limits.Run(background, edge.Doors) })
-	g.Go(func() error { return handOverOnSignal(background, edge, stopServing) })
+	g.Go(func() error { return handOverOnSignal(background, handOver, stopServing) })
 	g.Go(func() error { return files.logFailures(background, log) })
 	g.Go(func() error { return SaveUnknownSources(background, cfg, edge, log) })
 	telemetry.start(background, g)
@@ -217,7 +223,14 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 		if o.OnReady != nil {
 			o.OnReady(edge)
 		}
-		return edge.Serve(serving)
+		// The edge departs when the drain begins, because a supervisor may kill it before the end.
+		departed := make(chan struct{})
+		stop := context.AfterFunc(serving, func() { defer close(departed); member.depart(serving, restart.Load(), log) })
+		err := edge.Serve(serving)
+		if !stop() {
+			<-departed
+		}
+		return err
 	})
 	err = g.Wait()
 	log.Info("stopped")
@@ -287,14 +300,14 @@ func ignoreCanceled(err error) error {
 
 // handOverOnSignal stops the edge on SIGUSR2 and leaves its dialogs and media ports in the
 // journal, where the next process adopts them.
-func handOverOnSignal(ctx context.Context, edge *sipedge.Edge, stop func()) error {
+func handOverOnSignal(ctx context.Context, handOver, stop func()) error {
 	usr2 := make(chan os.Signal, 1)
 	signal.Notify(usr2, syscall.SIGUSR2)
 	defer signal.Stop(usr2)
 	select {
 	case <-ctx.Done():
 	case <-usr2:
-		edge.HandOver()
+		handOver()
 		stop()
 	}
 	return nil
