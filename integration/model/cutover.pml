@@ -74,6 +74,10 @@ byte ec[N], ep[N], ea[N], eg[N];
 byte acks[N], refusals[N];	/* sent, by body */
 bool left[N], still[N];		/* takes no calls; is stopped, or retired */
 byte since[N];			/* when it left */
+#ifdef STANDBY
+byte cc, cp, copied;		/* what the edge on standby has copied, and in which tick */
+bool standby[N];
+#endif
 bool table[N];			/* its record says speakops */
 bool record;			/* and the store's */
 
@@ -109,10 +113,10 @@ hidden short w, v, u;
 #else
 #define AGREE (u==v)
 #endif
-inline answer(e,c) {
+inline answer(committed,prepared,e,c) {
 	w = WINDOW(c);
-	v = SAYS(e,ec[e]);
-	u = (ep[e] -> SAYS(e,ep[e]) : v);
+	v = SAYS(e,committed);
+	u = (prepared -> SAYS(e,prepared) : v);
 #ifdef BELIEVEPREPARED
 	v = u;
 #endif
@@ -127,9 +131,21 @@ inline answer(e,c) {
 		legacy = legacy | ONE(now)
 	:: else
 	fi }
+#if defined(STALECOPY) || defined(OWNJOURNAL)
+#define LEASED (cc)
+#else
+#define LEASED (copied==now)		/* less than GUARD has passed */
+#endif
 inline ask(e) {
 	if
-	:: SERVES(e) -> answer(e,now-1); answer(e,now); answer(e,now+1)
+#ifndef VOTING
+	:: SERVES(e) -> answer(ec[e],ep[e],e,now-1); answer(ec[e],ep[e],e,now); answer(ec[e],ep[e],e,now+1)
+#else
+	:: false
+#endif
+#ifdef STANDBY
+	:: standby[e] && LEASED -> answer(cc,cp,e,now-1); answer(cc,cp,e,now); answer(cc,cp,e,now+1)
+#endif
 	:: else
 	fi }
 inline askall() { k=0; do :: k<N -> ask(k); k++ :: else -> break od; k=0 }
@@ -138,7 +154,9 @@ inline askall() { k=0; do :: k<N -> ask(k); k++ :: else -> break od; k=0 }
 
 /* Somebody believes x committed: is it a step ahead of everything before? */
 inline believed(x) {
+#ifndef VOTING
 	k=0; do :: k<N -> assert(still[k] || left[k] || !HAS(ea[k],x) || 1004==0); k++ :: else -> k=0; break od;
+#endif
 	if
 	:: height[x] > height[truth] ->
 		assert(prev[x]==truth || 1003==0);
@@ -207,11 +225,14 @@ inline abort(g) { aborted[g] = aborted[g] | ONE(sp[g]); sp[g]=0; acked[g]=0 }
 
 /* ---- recovery ----------------------------------------------------------- */
 
-#define KNOWN(g,e) (HAS(rep[g],e) -> mem[ec[e]] | mem[ep[e]] : 0)
+/* The members of a body are needed, unless a higher one is known to be committed. */
+#define ABOVE(g,e,x) (HAS(rep[g],e) && HAS(mem[ec[e]],e) && height[ec[e]]>height[x])
+#define NEEDS(g,x) (height[sc[g]]>height[x] || ABOVE(g,0,x) || ABOVE(g,1,x) || ABOVE(g,N-1,x) -> 0 : mem[x])
+#define KNOWN(g,e) (HAS(rep[g],e) -> NEEDS(g,ec[e]) | NEEDS(g,ep[e]) : 0)
 #if N==3
-#define WANTED(g) ((mem[sc[g]] | KNOWN(g,0) | KNOWN(g,1) | KNOWN(g,2)) & ~off[g] & ~rep[g])
+#define WANTED(g) ((NEEDS(g,sc[g]) | KNOWN(g,0) | KNOWN(g,1) | KNOWN(g,2)) & ~off[g] & ~rep[g])
 #else
-#define WANTED(g) ((mem[sc[g]] | KNOWN(g,0) | KNOWN(g,1)) & ~off[g] & ~rep[g])
+#define WANTED(g) ((NEEDS(g,sc[g]) | KNOWN(g,0) | KNOWN(g,1)) & ~off[g] & ~rep[g])
 #endif
 #ifdef QUORUM
 #define ENOUGH(g) (rep[g] && (WANTED(g) & (WANTED(g)-1))==0)
@@ -342,6 +363,33 @@ inline giveup(e) {
 	if :: HEARD(e) -> ec[e]=0 :: else fi;
 	ask(e) }
 
+#define OTHER(e) ((e+1)%N)
+#ifdef STANDBY
+#define FRESH(c,p) (height[c]>=height[cc] && (cc!=c || cp!=COPIED(p) || copied!=now))
+#ifdef NOPREPAREDCOPY
+#define COPIED(p) (0)
+#else
+#define COPIED(p) (p)
+#endif
+#ifdef ALWAYSRESUME
+#define STILLMEMBER(e) (1)
+#else
+#define STILLMEMBER(e) (!HAS(off[eg[e]],e) && sc[eg[e]]==ec[e])
+#endif
+inline copy(e,c,p) { cc=c; cp=COPIED(p); copied=now; ask(e) }
+#endif
+inline declare(g,e) {
+	off[g] = off[g] | ONE(e);
+	if :: recovered[g] && sp[g] && INTIME(g) -> complete(g) :: else fi }
+#define COUNT(set) (HAS(set,0) + HAS(set,1) + HAS(set,2))
+#define VOTES(g,m) (UP(m) && eg[m]==g -> ONE(m) : 0)
+#define VOTERS(g,e) ((VOTES(g,0) | VOTES(g,1) | VOTES(g,N-1)) & LIVE_(g) & ~ONE(e))
+#ifdef MINORITY
+#define OUTVOTED(g,e) (VOTERS(g,e))
+#else
+#define OUTVOTED(g,e) (2*COUNT(VOTERS(g,e)) > COUNT(LIVE_(g)))
+#endif
+
 proctype edge(byte e) {
 end:	do
 	/* 8: prepare, durably, what the store has pending, or had */
@@ -412,7 +460,41 @@ end:	do
 #endif
 		}
 #endif
-#if defined(LEAVING) || defined(EVICTING)
+#ifdef STANDBY
+	/* 13: a clean stop puts the edge on standby; only then may it be declared off */
+	:: d_step { SERVES(e) && leavings==0 -> leavings=1; left[e]=1; standby[e]=1; since[e]=now;
+#ifdef OWNJOURNAL
+		cc=ec[e]; cp=ep[e];
+#endif
+		}
+	:: d_step { standby[e] && eg[e]==gen && recovered[gen] && !HAS(off[gen],e) && (LIVE_(gen) & ~ONE(e)) ->
+		off[gen] = off[gen] | ONE(e);
+		if :: sp[gen] && INTIME(gen) -> complete(gen) :: else fi }
+	/* it copies from a member */
+#ifndef OWNJOURNAL
+	:: d_step { standby[e] && SERVES(OTHER(e)) && FRESH(ec[OTHER(e)],ep[OTHER(e)]) -> copy(e,ec[OTHER(e)],ep[OTHER(e)]) }
+#endif
+#ifdef STORECOPY
+	:: d_step { standby[e] && eg[e]==gen && recovered[gen] && FRESH(sc[gen],sp[gen]) -> copy(e,sc[gen],sp[gen]) }
+#endif
+	/* it is a member again if the store has not declared it off */
+	:: d_step { standby[e] && UP(e) && recovered[eg[e]] && STILLMEMBER(e) -> standby[e]=0; left[e]=0; since[e]=0; cc=0; cp=0; copied=0; ask(e) }
+#endif
+#ifdef FENCING
+	/* 14: it journals the fence and confirms; then another edge declares it off, at any store */
+	:: d_step { UP(e) && leavings==0 -> leavings=1; left[e]=1; since[e]=now }
+	:: d_step { since[e] && !HAS(off[eg[OTHER(e)]],e) -> declare(eg[OTHER(e)],e) }
+#ifdef VOLATILEFENCE
+	:: d_step { UP(e) && left[e] -> left[e]=0; ask(e) }
+#endif
+#endif
+#ifdef VOTING
+	/* 14: a majority presumes it stopped, although it runs. It may then answer wrongly,
+	 * so answers are not checked here; the chain still must not fork. */
+	:: d_step { !HAS(off[0],e) && OUTVOTED(0,e) -> declare(0,e) }
+	:: d_step { gen && !HAS(off[1],e) && OUTVOTED(1,e) -> declare(1,e) }
+#endif
+#if defined(LEAVING) || defined(EVICTING) || defined(STANDBY) || defined(FENCING)
 	/* anybody may bring the journal of an edge that stopped */
 	:: d_step { still[e] && gen && !HAS(rep[gen],e) && !recovered[gen] -> rep[gen] = rep[gen] | ONE(e) }
 #endif
@@ -438,7 +520,7 @@ end:	do
 #ifdef SELFINIT
 	:: d_step { CAN(g) && sc[g]==0 -> propose(g,0,ONE(N-1),0) }
 #endif
-#if defined(LEAVING) || defined(EVICTING)
+#if defined(LEAVING) || defined(EVICTING) || defined(STANDBY) || defined(FENCING)
 	/* 1: members declared off are removed */
 	:: d_step { CAN(g) && sc[g] && (mem[sc[g]] & off[g]) && LIVE_(g) -> propose(g,fun[sc[g]],LIVE_(g),drop[sc[g]]) }
 #endif

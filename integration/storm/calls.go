@@ -143,6 +143,7 @@ func (p *proc) excused(pair cutover.Pair, n routing.PublicNumber, at routing.Int
 	case d.Intent != routing.RetryElsewhere:
 		s.verdict.Fault("%s refuses a call to %s: %s", e.name, n, d)
 	case d.Because == routing.ClockTooWide && at.Width() > 2*maxError && straddles(s, pair, n, at):
+	case d.Because == routing.RevisionUnresolved && p.runner.OnStandby():
 	case d.Because == routing.RevisionUnresolved && differs(s, pair, n, at, p.holder(n)):
 	default:
 		schedule, _ := p.runner.Schedule(n)

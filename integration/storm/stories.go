@@ -56,6 +56,9 @@ var stories = []story{
 	{"a clock that was set far", true, calm(clockSet(3 * second))},
 	{"a store ten minutes ahead", false, calm(wrongClock(10 * time.Minute))},
 	{"a store ten minutes behind", false, calm(wrongClock(-10 * time.Minute))},
+	{"a clock jump without NTP", false, calm(jumpWithoutNTP)},
+	{"on standby", false, calm(onStandby)},
+	{"fenced", false, calm(fenced)},
 	{"the last copy of a list", false, calm(lastCopy)},
 }
 
