@@ -121,6 +121,8 @@ func New(o Options) (*Console, error) {
 		"POST /console/import":                      c.imported,
 		"GET /console/import":                       c.importForm,
 		"GET /console/edges":                        c.edges,
+		"GET /console/emergency":                    c.emergency,
+		"POST /console/emergency":                   c.emergency,
 		"GET /console/journal":                      c.journal,
 		"GET /console/find":                         c.find,
 		"GET /console/":                             func(*visit) error { return missing("There is no such page.") },
@@ -250,7 +252,7 @@ func (c *Console) render(v *visit, code int, name string, f frame) error {
 	if v.session != nil {
 		f.Told = v.clock.localize(v.session.told())
 	}
-	f.Dark = c.outage(v, f.Page)
+	f.Dark = append(c.emergencyBanners(v, f.Page), c.outage(v, f.Page)...)
 	return c.write(v.w, code, name, f)
 }
 

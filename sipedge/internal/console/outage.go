@@ -16,7 +16,7 @@ const outageWithin = time.Second
 // and keep it up to date, have none; nor have people who are not logged in.
 func (c *Console) outage(v *visit, page any) [][]bit {
 	switch page.(type) {
-	case *boardPage, *cutoverPage, *admin.Problem:
+	case *boardPage, *cutoverPage, *emergencyPage, *admin.Problem:
 		return nil
 	}
 	if v.api == nil {
