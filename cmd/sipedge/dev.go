@@ -29,6 +29,7 @@ type devCmd struct {
 	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Flip ten numbers under live traffic this long after startup; 0 disables the cutover (default: ${default})."`
 	Dark     time.Duration  `placeholder:"TIME" help:"Simulate a SpeakOps outage this long after the flip, to practice a rollback."`
 	More     bool           `help:"List every demo number, address, test line and command at startup."`
+	NoDesk   bool           `help:"Do not load the sample port orders."`
 
 	call demo.Call
 }
@@ -111,7 +112,7 @@ func (c *devCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	board.Edges = c.Edges > 1
-	show := &show{devCmd: c, house: house, board: board, log: s.Err}
+	show := &show{devCmd: c, house: house, board: board, log: withoutSampleAlerts{s.Err}}
 	return show.run(ctx)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/http"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -25,8 +26,9 @@ type house struct {
 	numbers, cutting []demo.Number
 	tokens           map[string]string // of the people who make a cutover
 	redis            *miniredis.Miniredis
-	settings         string // a file for cutoverctl that holds them
-	temporary        string // a folder to remove at the end
+	receiver         *http.Server // of customer messages; nil without a desk
+	settings         string       // a file for cutoverctl that holds them
+	temporary        string       // a folder to remove at the end
 }
 
 // maxEdges is enough to see that they agree.
@@ -50,6 +52,12 @@ func (c *devCmd) furnish(ctx context.Context, h *house) (err error) {
 	rdb := redis.NewClient(&redis.Options{Addr: h.redis.Addr()})
 	defer rdb.Close()
 	known := append(h.numbers[:len(h.numbers):len(h.numbers)], h.cutting...)
+	if c.hasDesk() {
+		if err := h.openDesk(); err != nil {
+			return err
+		}
+		known = append(known, demo.DeskNumbers()...)
+	}
 	if err := demo.Fill(ctx, rdb, demo.Prefix, known, time.Now()); err != nil {
 		return err
 	}
@@ -78,10 +86,11 @@ func (h *house) people() []configs.AdminToken {
 	if h.cutting == nil {
 		return nil
 	}
-	h.tokens = map[string]string{demo.Anna: admin.NewToken(), demo.Bo: admin.NewToken()}
+	h.tokens = map[string]string{demo.Anna: admin.NewToken(), demo.Bo: admin.NewToken(), demo.Dana: admin.NewToken()}
 	return []configs.AdminToken{
 		{Name: demo.Anna, Role: "operator", Hash: admin.Hash(h.tokens[demo.Anna])},
 		{Name: demo.Bo, Role: "approver", Hash: admin.Hash(h.tokens[demo.Bo])},
+		{Name: demo.Dana, Role: "operator", Hash: admin.Hash(h.tokens[demo.Dana])},
 	}
 }
 
@@ -193,6 +202,9 @@ func (h *house) hangUp() {
 func (h *house) close() {
 	for _, g := range h.gateways {
 		g.Close()
+	}
+	if h.receiver != nil {
+		_ = h.receiver.Close()
 	}
 	if h.redis != nil {
 		h.redis.Close()

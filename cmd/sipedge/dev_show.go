@@ -158,12 +158,19 @@ func (v *show) cutover(ctx context.Context) error {
 		return err
 	}
 	v.traffic.Expect(at)
-	var failure sync.WaitGroup
+	var background sync.WaitGroup
 	if v.Dark > 0 {
-		failure.Go(func() { v.darken(ctx, at.Add(v.Dark)) })
+		background.Go(func() { v.darken(ctx, at.Add(v.Dark)) })
+	}
+	deskFirst := time.Until(at) > deskLead
+	if v.hasDesk() && deskFirst {
+		background.Go(func() { v.loadDesk(ctx, bo) })
 	}
 	c.Watch(ctx, at, v.traffic)
-	failure.Wait()
+	if v.hasDesk() && !deskFirst {
+		v.loadDesk(ctx, bo)
+	}
+	background.Wait()
 	return nil
 }
 

@@ -151,7 +151,7 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 			})
 		}
 	})
-	for _, explained := range []string{"port_pending\n          its port is not active yet; via legacy-a, then legacy-b\n", "\n          no such number here\n"} {
+	for _, explained := range []string{"port_pending\n          its port is not active yet; via legacy-a, then legacy-b\n", "\n          the number has no record\n"} {
 		if strings.Count(out.String(), explained) != 1 {
 			t.Errorf("not explained once: %q\n%s", explained, out)
 		}
@@ -227,7 +227,7 @@ func TestDevHangsUpOnCtrlC(t *testing.T) {
 func TestDevShowsACutover(t *testing.T) {
 	noLeaks(t)
 	data := t.TempDir()
-	out, _, end := dev(t, "--edges", "3", "--cutover", "6s", "--data", data)
+	out, _, end := dev(t, "--edges", "3", "--cutover", "6s", "--data", data, "--no-desk")
 	letIn(t, out.shows(t, `export CUTOVERCTL_CONFIG=(\S+)`)[1])
 	intro, _, _ := strings.Cut(out.String(), "Calls are shown below.")
 	if n := strings.Count(intro, "\n") + 2; n > 15 { // with its last line and an empty one

@@ -21,6 +21,8 @@ type Site struct {
 	TokenKey      string               // all edges of one fleet have the same
 	People        []configs.AdminToken // who may ask its admin API; nobody: this machine looks
 	First         bool                 // it begins the chain, and may write number records
+	Webhook       string               // receives customer messages; empty without a desk
+	StatusPage    netip.AddrPort       // served by the first edge
 }
 
 // Key makes a TokenKey.
@@ -66,7 +68,18 @@ func (s Site) yaml() string {
 	return strings.NewReplacer(
 		"NAME", s.ID, "BEGIN", cutover, "WRITER", writer, "PEOPLE", people, "LISTEN", s.Listen.String(), "MEDIA", s.Listen.Addr().String(), "PORTS", s.mediaPorts(), "ADMIN", s.Admin.String(), "DATA", strings.ReplaceAll(s.DataDir, "'", "''"), "REDIS", s.Redis, "PREFIX", Prefix,
 		"SOURCES", sources, "KEY", s.TokenKey, "LEGACY", gateways[false], "SPEAKOPS", gateways[true], "PSTN", pstn,
-	).Replace(config)
+	).Replace(config) + s.customers()
+}
+
+func (s Site) customers() string {
+	if s.Webhook == "" {
+		return ""
+	}
+	listen := ""
+	if s.First {
+		listen = fmt.Sprintf(", listen: %q", s.StatusPage)
+	}
+	return fmt.Sprintf("customers: { company: SpeakOps, webhook: { url: %q }, status_page: { url: \"http://%s\"%s } }\n", s.Webhook, s.StatusPage, listen)
 }
 
 // mediaPorts are 400 of them, beside the port the edge listens on.

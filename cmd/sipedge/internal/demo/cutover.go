@@ -61,7 +61,7 @@ func (c *Cutover) Arm(ctx context.Context) (at time.Time, err error) {
 		if err == nil || try == tries || ctx.Err() != nil {
 			return at, err
 		}
-		c.tell("retrying", "could not arm in time: %s", err)
+		c.Board.step("retrying", "could not arm in time: %s", err)
 	}
 }
 
@@ -98,15 +98,15 @@ func (c *Cutover) arm(ctx context.Context, due, at time.Time) error {
 	if c.Edges == 1 {
 		who = "the edge"
 	}
-	c.tell("armed", "%s will flip the numbers at %s, even if Redis is down", who, at.Local().Format(time.TimeOnly))
+	c.Board.step("armed", "%s will flip the numbers at %s, even if Redis is down", who, at.Local().Format(time.TimeOnly))
 	return nil
 }
 
-// tell prints a step: the time, one word for it, and what happened.
-func (c *Cutover) tell(step, format string, args ...any) {
+// step prints the time, the name of a step and what happened.
+func (b *Board) step(name, format string, args ...any) {
 	const margin = detailMargin + 11
 	text := indent(fmt.Sprintf(format, args...), margin)[margin:]
-	c.Board.Say(c.Board.Dim(time.Now().Format(time.TimeOnly)) + "  " + c.Board.Bold(fmt.Sprintf("%-10s %s", step, text)))
+	b.Say(b.Dim(time.Now().Format(time.TimeOnly)) + "  " + b.Bold(fmt.Sprintf("%-10s %s", name, text)))
 }
 
 // plan hands the order in, and waits until every edge's table has its numbers: what
@@ -117,7 +117,7 @@ func (c *Cutover) plan(ctx context.Context, due, at time.Time) (admin.Lint, erro
 	if err != nil {
 		return admin.Lint{}, err
 	}
-	c.tell("planned", "%s created order %s to port %d numbers (%s to %s) from legacy to speakops", Anna, OrderID, len(c.Numbers), first, last)
+	c.Board.step("planned", "%s created order %s to port %d numbers (%s to %s) from legacy to speakops", Anna, OrderID, len(c.Numbers), first, last)
 	lint := p.Lint
 	for end := time.Now().Add(patience); ; {
 		wrong := ""
@@ -150,13 +150,13 @@ func (c *Cutover) acknowledge(ctx context.Context, lint admin.Lint) error {
 		}
 	}
 	if len(names) == 0 {
-		c.tell("lint", "no errors or warnings")
+		c.Board.step("lint", "no errors or warnings")
 		return nil
 	}
 	if _, err := c.Anna.Acknowledge(ctx, CutoverID, admin.Acknowledgement{Warnings: names, Because: "demo"}); err != nil {
 		return err
 	}
-	c.tell("lint", "no errors; %s accepted the warnings %s", Anna, strings.Join(names, ", "))
+	c.Board.step("lint", "no errors; %s accepted the warnings %s", Anna, strings.Join(names, ", "))
 	return nil
 }
 
@@ -172,7 +172,7 @@ func (c *Cutover) rehearse(ctx context.Context) error {
 	for _, e := range r.Edges {
 		right += e.Right
 	}
-	c.tell("rehearsed", "%d routing checks passed, before and after the flip", right)
+	c.Board.step("rehearsed", "%d routing checks passed, before and after the flip", right)
 	return nil
 }
 
@@ -184,7 +184,7 @@ func (c *Cutover) approve(ctx context.Context) error {
 	if _, err := c.Bo.Approve(ctx, CutoverID, admin.Approving{Action: "arm", Digest: p.Digest}); err != nil {
 		return err
 	}
-	c.tell("approved", "by %s (plan digest %.12s)", Bo, p.Digest)
+	c.Board.step("approved", "by %s (plan digest %.12s)", Bo, p.Digest)
 	return nil
 }
 
@@ -199,17 +199,17 @@ func (c *Cutover) Watch(ctx context.Context, at time.Time, t *Traffic) {
 			if !pause(ctx, time.Until(at)-left) {
 				return
 			}
-			c.tell("flips in", "%s", left)
+			c.Board.step("flips in", "%s", left)
 		}
 	}
 	if !pause(ctx, time.Until(at)) {
 		return
 	}
-	c.tell("now", "%d numbers route to speakops", len(c.Numbers))
+	c.Board.step("now", "%d numbers route to speakops", len(c.Numbers))
 	if !pause(ctx, settles) {
 		return
 	}
-	c.tell("flipped", "%s", t.Verdict())
+	c.Board.step("flipped", "%s", t.Verdict())
 	c.Board.Say("\nCalls continue. To roll back to legacy, run in another terminal:")
 	for _, command := range append(c.Commands.letIn(), c.Commands.rollBack()...) {
 		c.Board.Say("  " + command)
