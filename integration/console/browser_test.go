@@ -70,7 +70,7 @@ func startDemo(t *testing.T, edges int, ahead time.Duration, more ...string) *de
 	d := &demo{tokens: map[string]string{}, out: &output{}}
 	_, program, _ := strings.Cut(env[0], "=")
 	at := fmt.Sprintf("127.0.8.%d:0", demos.Add(1))
-	cmd := exec.Command(program, append([]string{"dev", "--listen", at, "--admin", at, "--edges", fmt.Sprint(edges), "--cutover", ahead.String()}, more...)...)
+	cmd := exec.Command(program, append([]string{"dev", "--no-desk", "--listen", at, "--admin", at, "--edges", fmt.Sprint(edges), "--cutover", ahead.String()}, more...)...)
 	cmd.Stdout, cmd.Stderr = d.out, d.out
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
