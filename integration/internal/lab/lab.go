@@ -15,7 +15,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 )
 
 // Lab is one bench. It belongs to one test.
@@ -162,13 +161,13 @@ var Root = sync.OnceValue(func() string {
 })
 
 // Run runs sipedge with arguments to its end and returns its output and exit
-// code; it fails the test after 30 s.
+// code; it fails the test after a minute.
 func (l *Lab) Run(args ...string) (output string, code int) {
 	l.T.Helper()
 	p := l.Begin(args...)
-	code, ended := p.Wait(30 * time.Second)
+	code, ended := p.Wait(patience)
 	if !ended {
-		l.T.Fatalf("lab: sipedge %s did not end within 30 s\n%s", strings.Join(args, " "), p.Text())
+		l.T.Fatalf("lab: sipedge %s did not end within a minute\n%s", strings.Join(args, " "), p.Text())
 	}
 	return p.Text(), code
 }

@@ -26,6 +26,9 @@ func (l *Lab) Gateway(id, scenario string, calls int, args ...string) *Sipp {
 	if calls > 0 {
 		args = append(args, "-m", strconv.Itoa(calls))
 	}
+	if !has(args, "-timeout") { // a gateway must outlast the commands that run before its first call
+		args = append(args, "-timeout", "600s", "-timeout_error")
+	}
 	s := l.sipp(id, scenario, l.GatewayPort(id), append(args, "-key", "gateway", id)...)
 	s.untilBound(l.GatewayPort(id))
 	return s
