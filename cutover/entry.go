@@ -100,7 +100,7 @@ func (e *Entry) check() error {
 		}
 	case KindLeft, KindOff:
 	default:
-		return fmt.Errorf("journal entry: unknown kind %.20q; a newer release wrote it, so upgrade this edge", e.Kind)
+		return fmt.Errorf("journal entry: unknown kind %.20q, written by a newer release; upgrade this edge", e.Kind)
 	}
 	return nil
 }
@@ -171,7 +171,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 		e.Aborted = with(e.Aborted, entry.ID, entry.Number)
 	case KindPrepared:
 		if prepared != nil {
-			return e, fmt.Errorf("revision %s is prepared while the outcome of %s is still unknown", entry.Revision.ID, prepared.ID)
+			return e, fmt.Errorf("revision %s was prepared before the outcome of revision %s was recorded", entry.Revision.ID, prepared.ID)
 		}
 		if entry.Base != nil {
 			e.Pair.Committed = entry.Base

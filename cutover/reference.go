@@ -64,7 +64,7 @@ func (s *Store) Put(l List) {
 var (
 	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that have not reported")
 	errNotPending  = errors.New("the revision is not pending: it was committed, aborted or never proposed")
-	errTooLate     = errors.New("the deadline of the revision has passed")
+	errTooLate     = errors.New("the revision's deadline has passed")
 )
 
 func (s *Store) works() error {
@@ -114,7 +114,7 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 		return nil, fmt.Errorf("revision %s takes effect at %s, within the lead time of %s; schedule it for %s or later", next.ID, stamp(d), f.Lead, stamp(soonest))
 	}
 	if b := Behind(s.Committed, next); now.Before(b.Add(f.Guard)) {
-		return nil, fmt.Errorf("revision %s drops a cutover whose last flip is at %s; wait for the guard time of %s after that flip", next.ID, stamp(b), f.Guard)
+		return nil, fmt.Errorf("revision %s drops a cutover whose last flip is at %s; wait until the guard time (%s) has elapsed after that flip", next.ID, stamp(b), f.Guard)
 	}
 	s.Pending, s.Acked, s.Deadline = next, map[MemberID]bool{}, now.Add(f.PrepareTimeout)
 	if d != Never && d.Add(-f.Guard).Before(s.Deadline) {

@@ -37,7 +37,7 @@ func (r *Revision) Validate() error {
 	case r.Number == 0 || r.Number >= 1<<40:
 		return fail("number %d is out of range; revisions are numbered from 1", r.Number)
 	case first != (r.Number == 1):
-		return fail("number %d does not match previous %q: only the first revision has number 1 and no predecessor", r.Number, r.Previous)
+		return fail("number %d is inconsistent with previous revision %q: only the first revision has number 1 and no predecessor", r.Number, r.Previous)
 	case !first && (!isHex(string(r.Previous), 32) || r.Previous == r.ID):
 		return fail("previous %.40q must be the ID of another revision", r.Previous)
 	case len(r.Members) == 0 || len(r.Members) > MaxMembers:
@@ -108,7 +108,7 @@ func (c *Cutover) check() error {
 		floating := t.At.IsZero() && i == len(c.Turns)-1
 		switch {
 		case t.Authority > routing.SpeakOps || t.Authority == holder:
-			return fmt.Errorf("cutover %s: flip %d does not change the side: %s already has the numbers", c.ID, i+1, t.Authority)
+			return fmt.Errorf("cutover %s: flip %d does not change the side: the numbers are already routed to %s", c.ID, i+1, t.Authority)
 		case floating:
 		case t.At.Before(earliest) || !t.At.Before(latest) || t.At.Nanosecond()%1000 != 0:
 			return fmt.Errorf("cutover %s: flip %d: %s must be in whole microseconds, between the years 2000 and 2199", c.ID, i+1, t.At.UTC().Format(time.RFC3339Nano))

@@ -48,7 +48,7 @@ func (a *Auditor) founded() {
 		case !ok:
 			a.unproved("calls by " + d.Because + " whose records do not show what it rests on")
 		case wrong != "":
-			a.found("exception_unfounded", []string{d.Where}, "%s was carried by %s as %s, but %s", d.Number, d.Authority, d.Because, wrong)
+			a.found("exception_unfounded", []string{d.Where}, "%s was routed to %s with reason %s, but %s", d.Number, d.Authority, d.Because, wrong)
 		}
 	}
 }
@@ -122,7 +122,7 @@ const nearby = 100 * time.Millisecond
 func loopGuard(a *Auditor, d *Decision) (string, bool) {
 	switch {
 	case d.Authority != routing.SpeakOps.String():
-		return "it was sent to the legacy side again", true
+		return "the call was sent back to the legacy side", true
 	case !d.Looped:
 		return "no loop was detected", true
 	case d.Customer == "":
@@ -142,7 +142,7 @@ const chainWindow = 12 * time.Second
 // legacy call to the number has rung meanwhile.
 func (a *Auditor) chained(d *Decision) (string, bool) {
 	if len(d.Chain) < routing.LoopDepth-1 || d.Caller == "" {
-		return "too few calls preceded it, or the caller is anonymous", true
+		return "there were too few preceding calls to indicate a loop, or the caller is anonymous", true
 	}
 	next := d
 	for _, call := range slices.Backward(d.Chain) {
@@ -210,7 +210,7 @@ func (a *Auditor) legOpen(d *Decision) (string, bool) {
 		}
 	}
 	if legs < want {
-		return "no outbound leg to the legacy side was open for it", true
+		return "no matching outbound leg to the legacy side was open", true
 	}
 	return "", true
 }
@@ -240,7 +240,7 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		}
 	}
 	if holder == routing.Legacy && !slices.Contains(early, d.State) {
-		return "its porting_state was " + d.State
+		return "the number's porting_state was " + d.State
 	}
 	tried := map[string]bool{}
 	for _, at := range c.Attempts {
@@ -272,7 +272,7 @@ func (a *Auditor) carriedAsDecided(d *Decision, c *CDR) {
 			return
 		}
 		if wrong := rescue(a, d, c, c.Because); wrong != "" {
-			a.found("exception_unfounded", where, "call %s to %s ended at %s as %s, but %s", d.Call, d.Number, c.Authority, c.Because, wrong)
+			a.found("exception_unfounded", where, "call %s to %s was rerouted to %s with reason %s, but %s", d.Call, d.Number, c.Authority, c.Because, wrong)
 		}
 		return
 	case string(routing.PSAP):
@@ -285,7 +285,7 @@ func (a *Auditor) carriedAsDecided(d *Decision, c *CDR) {
 		}
 	}
 	if c.Authority != "" && c.Authority != d.Authority {
-		a.found("cdr_differs", where, "call %s was routed to %s but carried by %s", d.Call, d.Authority, c.Authority)
+		a.found("cdr_differs", where, "call %s was routed to %s, but its CDR shows %s", d.Call, d.Authority, c.Authority)
 	}
 	for _, at := range c.Attempts {
 		if len(d.Gateways) > 0 && !slices.Contains(d.Gateways, at.Gateway) {

@@ -116,7 +116,7 @@ func (a *Auditor) byHolder() {
 		a.totals.ByHolder++
 		holds, sure := t.line.During(d.Interval)
 		if !sure || holds.String() != d.Authority {
-			a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within %s (%s), but the journal shows that %s had routing authority%s%s", d.Number, d.Authority,
+			a.found("not_the_holder", []string{d.Where}, "%s was routed to %s during %s (%s), but the journal shows that %s had routing authority%s%s", d.Number, d.Authority,
 				span(d.Interval), d.Because, holds, map[bool]string{false: " until a flip within that interval"}[sure], a.chain.removalNote(d))
 			continue
 		}
@@ -157,7 +157,7 @@ func (a *Auditor) asRevised(d *Decision) bool {
 		line, err := routing.NewTimeline(d.Revision, c.First, turns...)
 		holds, sure := line.During(d.Interval)
 		if err != nil || !sure || holds.String() != d.Authority {
-			a.found("not_the_holder", []string{d.Where, k.Where}, "%s was carried by %s within %s, but revision %d routes it to %s", d.Number, d.Authority, span(d.Interval), d.Revision, holds)
+			a.found("not_the_holder", []string{d.Where, k.Where}, "%s was routed to %s during %s, but revision %d routes it to %s", d.Number, d.Authority, span(d.Interval), d.Revision, holds)
 			return false
 		}
 	}

@@ -296,7 +296,7 @@ func (a *Auditor) follows(n uint64, k *commit) {
 		}
 		d := differs(was, c.Turns)
 		if !d.IsZero() && !d.After(k.at()) && k.get("because") != "recovery" {
-			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s starting %s, but was not committed until %s",
+			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s effective %s, but was not committed until %s",
 				n, c.ID, d.Format(time.RFC3339Nano), k.at().Format(time.RFC3339Nano))
 		}
 	}

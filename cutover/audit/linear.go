@@ -99,10 +99,10 @@ func (a *Auditor) shows(number string, t *truth, calls []*Decision) {
 	says := "before any cutover allowed it"
 	for _, d := range slices.Backward(calls[:at]) {
 		if d.Authority != late.Authority && !a.window(d).Latest.After(a.window(late).Earliest) {
-			where, says = []string{d.Where, late.Where}, "after "+d.Authority+" had already carried one"
+			where, says = []string{d.Where, late.Where}, "after an earlier call had been routed to "+d.Authority
 			break
 		}
 	}
-	a.found("no_single_instant", where, "%s: a call within %s was carried by %s %s; no ordering of the calls is consistent with its %d scheduled flips",
+	a.found("no_single_instant", where, "%s: a call during %s was routed to %s %s; no ordering of the calls is consistent with the number's %d scheduled flips",
 		number, span(a.window(late)), late.Authority, says, len(t.turns))
 }

@@ -101,7 +101,7 @@ func (a *Auditor) holder(d *Decision) {
 	}
 	holds, sure := t.During(d.Interval)
 	if !sure || holds.String() != d.Authority {
-		a.found("not_the_holder", []string{d.Where}, "%s was carried by %s within [%s, %s], but revision %d routes it to %s (certain: %v)", d.Number, d.Authority,
+		a.found("not_the_holder", []string{d.Where}, "%s was routed to %s during [%s, %s], but revision %d routes it to %s (certain: %v)", d.Number, d.Authority,
 			d.Interval.Earliest.UTC().Format("15:04:05.000000"), d.Interval.Latest.UTC().Format("15:04:05.000000"), d.Revision, holds, sure)
 	}
 }
@@ -135,7 +135,7 @@ func (a *Auditor) retry(d *Decision) {
 	if before := a.retries[key]; before != nil && before.Number == d.Number && before.Authority != d.Authority {
 		a.totals.StraddlingRetries++
 		if len(a.totals.Retries) < maxShown {
-			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s retried a call from %s to %s: %s by %s, then %s by %s",
+			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s retried a call from %s to %s: routed first to %s (%s), then to %s (%s)",
 				d.Trunk, d.CallKey, d.Number, before.Authority, before.Because, d.Authority, d.Because), []string{before.Where, d.Where}})
 		}
 	}

@@ -70,7 +70,7 @@ func (m This) Lacks() error {
 		lacks = append(lacks, errForgets)
 	}
 	if synchronised, err := disciplined(); err != nil {
-		lacks = append(lacks, fmt.Errorf("adjtimex(2) is not permitted (%w), so the system clock is treated as unsynchronized and clock error grows twice as fast during a Redis outage. In the systemd unit, remove ProtectClock=yes and add SystemCallFilter=adjtimex", err))
+		lacks = append(lacks, fmt.Errorf("adjtimex(2) is not permitted (%w), so the system clock is treated as unsynchronized. Clock error will grow twice as fast during a Redis outage. In the systemd unit, remove ProtectClock=yes and add SystemCallFilter=adjtimex", err))
 	} else if !synchronised {
 		lacks = append(lacks, errors.New("the system clock is not synchronized, so clock error grows twice as fast during a Redis outage; run chrony or systemd-timesyncd"))
 	}

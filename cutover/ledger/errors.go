@@ -58,7 +58,7 @@ type GenerationError struct{ Store, Caller cutover.Generation }
 
 func (e *GenerationError) Error() string {
 	if e.Caller.Above(e.Store) {
-		return fmt.Sprintf("this Redis is at generation %s, but the fleet has moved on to %s, so it may be a former primary. Check that redis.addresses points to the current primary. This Redis is ignored until it recovers to a newer generation", e.Store, e.Caller)
+		return fmt.Sprintf("this Redis instance may be a former primary: it is at generation %s, but the fleet is at %s. It will be ignored until it recovers to a newer generation. Check that redis.addresses points to the current primary", e.Store, e.Caller)
 	}
 	return fmt.Sprintf("Redis is at generation %s, but the request was for %s; try again", e.Store, e.Caller)
 }
@@ -72,7 +72,7 @@ type PendingError struct {
 }
 
 func (e *PendingError) Error() string {
-	return fmt.Sprintf("change %s by %.60s is in progress until %s, waiting for %s; try again when it finishes",
+	return fmt.Sprintf("change %s by %.60s is in progress (deadline %s) and is waiting for %s; try again when it finishes",
 		e.Pending, e.Proposer, clockTime(e.Deadline), list(e.Waiting))
 }
 
@@ -102,7 +102,7 @@ type RoomError struct {
 
 func (e *RoomError) Error() string {
 	if !e.Before.IsZero() && !e.Earliest.Before(e.Before) {
-		return fmt.Sprintf("the change cannot take effect before %s, but the flip that it replaces is at %s; wait for that flip, then decide again", clockTime(e.Earliest), clockTime(e.Before))
+		return fmt.Sprintf("the change cannot take effect until %s, too late to replace the flip at %s; wait for that flip, then retry if needed", clockTime(e.Earliest), clockTime(e.Before))
 	}
 	return fmt.Sprintf("the change would take effect at %s, before the preceding flip at %s; wait for that flip", clockTime(e.Earliest), clockTime(e.After))
 }
@@ -235,7 +235,7 @@ type FullError struct {
 }
 
 func (e *FullError) Error() string {
-	return fmt.Sprintf("reached the limit of %d %s; find out what is creating so many", e.Most, e.What)
+	return fmt.Sprintf("reached the limit of %d %s; check for a client that is creating too many", e.Most, e.What)
 }
 
 func clockTime(t time.Time) string {

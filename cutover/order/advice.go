@@ -14,11 +14,11 @@ func (o *Order) loaFix() string {
 }
 
 func (o *Order) accountFix() string {
-	return fmt.Sprintf("once the name, address, account number and PIN match the CSR, record it: cutoverctl orders account %s validated", o.ID)
+	return fmt.Sprintf("once the name, address, account number and PIN match the CSR, run: cutoverctl orders account %s validated", o.ID)
 }
 
 func (o *Order) focFix() string {
-	return fmt.Sprintf("once the losing provider confirms one, record it: cutoverctl orders foc %s TIME", o.ID)
+	return fmt.Sprintf("once the losing provider confirms a date, record it: cutoverctl orders foc %s TIME", o.ID)
 }
 
 // exceptionFix returns how to resolve an open exception.
@@ -51,9 +51,9 @@ func (o *Order) stateAdvice(p Purpose, again bool) (problem, fix string) {
 	case st == routing.Submitted:
 		return "the order is still waiting for its FOC date", o.focFix()
 	case st == routing.ROCSubmitted:
-		return problem, fmt.Sprintf("once the losing RespOrg releases the numbers, record it: cutoverctl orders advance %s released", o.ID)
+		return problem, fmt.Sprintf("once the losing RespOrg releases the numbers, run: cutoverctl orders advance %s released", o.ID)
 	case st == routing.Released:
-		return problem, fmt.Sprintf("once the routing record is scheduled, record it: cutoverctl orders advance %s cpr_scheduled", o.ID)
+		return problem, fmt.Sprintf("once the routing record is scheduled, run: cutoverctl orders advance %s cpr_scheduled", o.ID)
 	}
 	return problem, fmt.Sprintf("check the order: cutoverctl orders show %s", o.ID)
 }
@@ -87,9 +87,9 @@ func (o *Order) lacks(all ...prerequisite) string {
 var actions = map[string]string{
 	"edit": "edit", "advanced": "advance", "arm_started": "arm", "cancel_asked": "cancel", "snapback_asked": "snap back",
 	"account_checked": "record the account validation of", "loa_signed": "record the LOA of", "foc_received": "record the FOC of",
-	"exception_raised": "record an exception for", "exception_cleared": "clear an exception of",
+	"exception_raised": "record an exception for", "exception_cleared": "clear an exception on",
 	"cancel_withdrawn": "withdraw the cancellation of", "cancel_confirmed": "confirm the cancellation of",
-	"activation_seen": "record the activation of", "service_changed": "update a service of", "cutover_settled": "settle",
+	"activation_seen": "record the activation of", "service_changed": "update a service on", "cutover_settled": "settle",
 }
 
 // capitalize starts a sentence with s, unless its first word is an identifier such as edge-2.

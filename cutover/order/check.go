@@ -36,7 +36,7 @@ func (o *Order) check(r report) {
 	party(r, "losing_provider", string(o.LosingProvider))
 	party(r, "gaining_provider", string(o.GainingProvider))
 	if o.LosingProvider != "" && routing.SameName(o.LosingProvider, o.GainingProvider) {
-		r.addf("gaining_provider", "set it to the provider that receives the numbers", "%s is also the losing provider", o.GainingProvider)
+		r.addf("gaining_provider", "set it to the provider that the numbers are porting to", "%s is also the losing provider", o.GainingProvider)
 	}
 	if o.Kind == PortIn {
 		party(r, "customer_assignment", string(o.CustomerAssignment))
@@ -61,7 +61,7 @@ func (o *Order) checkBilling(r report) {
 	switch {
 	case o.NewBillingNumber == 0:
 	case o.Scope == Full:
-		r.add("new_billing_number", "a full port leaves no numbers behind that need a new BTN", "remove it, or make this a partial port")
+		r.add("new_billing_number", "a new BTN does not apply to a full port", "remove it, or make this a partial port")
 	case o.Numbers.Has(o.NewBillingNumber):
 		r.addf("new_billing_number", "choose a number that stays with the losing provider", "%s is being ported by this order", o.NewBillingNumber)
 	}
@@ -152,9 +152,9 @@ func (s *Standing) check(r report) {
 	case s.suspended() && s.Live.flips():
 		r.addf("porting_state", "cancel the cutover first", "cannot be %s while a cutover is armed", s.PortingState)
 	case armed && (!s.Live.flips() || s.Live.Phase == Arming):
-		r.add("porting_state", "no cutover is armed", "use foc_confirmed until one is")
+		r.add("porting_state", "no cutover is armed", "use foc_confirmed until the cutover is armed")
 	case s.Previous == routing.Armed:
-		r.add("previous", "cannot be armed while a cancellation is pending", "use foc_confirmed")
+		r.add("previous", "cannot be set to armed while a cancellation is pending", "use foc_confirmed")
 	}
 }
 

@@ -127,7 +127,7 @@ func TestBounds(t *testing.T) {
 		`losing_provider: "#N/A" is a spreadsheet error value`:           func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
 		"gaining_provider: north is also the losing provider":            func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
 		"number_type: missing":                                           func(o *Order, p *Plan) { o.NumberType = 0 },
-		"new_billing_number: a full port leaves no numbers behind":       func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
+		"new_billing_number: a new BTN does not apply to a full port":    func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
 		"new_billing_number: +12025550101 is being ported by this order": func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
 		"checklist.e911: \"perhaps\" is not a valid value":               func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
 		"foc.until: must be later than the FOC time":                     func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
@@ -153,8 +153,8 @@ func TestBounds(t *testing.T) {
 		"evidence: missing":                                  func(o *Order, p *Plan) { p.Mode = OnEvidence },
 		"evidence: no signals are listed":                    func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence = &Rules{Need: NeedAny} },
 		"evidence.lrns: missing":                             func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.LRNs = nil },
-		"evidence.native_ingress: cannot prove a snapback":   func(o *Order, p *Plan) { *p = evidencePlan(); p.Purpose = Return },
-		"evidence.native_ingress.originators: 0":             func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.NativeIngress = &Threshold{0, 1, Span(1e9)} },
+		"evidence.native_ingress: cannot be used as evidence of a snapback": func(o *Order, p *Plan) { *p = evidencePlan(); p.Purpose = Return },
+		"evidence.native_ingress.originators: 0":                            func(o *Order, p *Plan) { *p = evidencePlan(); p.Evidence.NativeIngress = &Threshold{0, 1, Span(1e9)} },
 		"evidence.native_ingress.within: 48h0m0s": func(o *Order, p *Plan) {
 			*p = evidencePlan()
 			p.Evidence.NativeIngress = &Threshold{1, 1, Span(48e9 * 3600)}

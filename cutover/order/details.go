@@ -23,7 +23,7 @@ const (
 type Details struct {
 	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Without an address, no messages are sent."`
 	AtCarrier *CarrierLink `json:"at_carrier,omitempty" doc:"The corresponding order at the carrier."`
-	PartOf    ID           `json:"part_of,omitempty" doc:"The order that this one was split from." example:"o-1007"`
+	PartOf    ID           `json:"part_of,omitempty" doc:"The original order, if this order was split from another." example:"o-1007"`
 	Comments  []Comment    `json:"comments,omitempty"`
 	Documents []Link       `json:"documents,omitempty" doc:"Links to documents. A new link replaces one with the same name."`
 	Services  []Service    `json:"services,omitempty" doc:"The latest state of each related service, such as E911 and CNAM."`
@@ -39,7 +39,7 @@ type Contact struct {
 type CarrierLink struct {
 	Carrier    string `json:"carrier,omitempty" example:"bandwidth"`
 	ID         string `json:"id,omitempty" doc:"The carrier's order ID."`
-	SupportKey string `json:"support_key,omitempty" doc:"The reference to quote to the carrier's porting team."`
+	SupportKey string `json:"support_key,omitempty" doc:"The reference number to give the carrier's porting team."`
 	URL        string `json:"url,omitempty" doc:"The order's page in the carrier's portal."`
 }
 
@@ -63,7 +63,7 @@ type Link struct {
 // Service is how far a thing beside the calls has come.
 type Service struct {
 	Service ServiceName  `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
-	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"The state of the service. With waived, the operator accepts responsibility and gives a reason in detail."`
+	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"The state of the service. If waived, the operator accepts responsibility and must give a reason in the detail field."`
 	Detail  string       `json:"detail,omitempty"`
 	At      time.Time    `json:"at,omitzero"`
 	By      string       `json:"by,omitempty"`
@@ -174,7 +174,7 @@ func (d Details) Add(more Details, by string, now time.Time) (Details, error) {
 		d.Documents = put(d.Documents, l, func(have Link) bool { return have.Name == l.Name })
 	}
 	if len(d.Documents) > maxDocuments {
-		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("an order can have at most %d documents", maxDocuments), Remedy: "reuse the name of a document that is no longer needed"}}
+		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("an order can have at most %d documents", maxDocuments), Remedy: "replace a document that is no longer needed by reusing its name"}}
 	}
 	for _, s := range more.Services {
 		s.At, s.By = now.UTC(), by

@@ -163,7 +163,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 		return ""
 	case s.Kind == RoutingNumber && r.RoutingNumber != nil, s.Kind == NativeIngress && r.NativeIngress != nil:
 	default:
-		return fmt.Sprintf("%s is not accepted by this plan", s.Kind)
+		return fmt.Sprintf("this plan does not accept %s as evidence", s.Kind)
 	}
 	switch {
 	case s.Originator == "":
@@ -171,7 +171,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	case s.Kind == NativeIngress && s.Forwarded:
 		return "the call was forwarded, so the old side still serves the number"
 	case s.Kind == NativeIngress && s.OnNet:
-		return "the call stayed on the gaining provider's network, where a number can ring before it is ported"
+		return "the call originated on the gaining provider's network, which can deliver calls to a number before it is ported"
 	}
 	return ""
 }

@@ -35,7 +35,7 @@ func TestEvidence(t *testing.T) {
 	for name, story := range map[string][]seen{
 		"webhook": {{Signal{Kind: ProviderWebhook, PublicNumber: 12025550101, At: open}, true, "provider_webhook: 1 of 1"}},
 		"ignored": {
-			{forwarded, false, "the call was forwarded"}, {onNet, false, "stayed on the gaining provider's network"}, {early, false, "before the window"},
+			{forwarded, false, "the call was forwarded"}, {onNet, false, "originated on the gaining provider's network"}, {early, false, "before the window"},
 			{foreign, false, "not in the order"}, {nobody, false, "network is unknown"}, {native(12025550100, "a", 241), false, "after the window"},
 		},
 		"thresholds": {

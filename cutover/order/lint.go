@@ -197,7 +197,7 @@ func (l *linter) papers() {
 func (l *linter) checklist() {
 	p, c := l.p, &l.o.Checklist
 	if p.Purpose == Arrive && c.Emergency != Done && c.Emergency != NotNeeded {
-		l.say("emergency_open", "checklist.e911", fmt.Sprintf("register them, then run: cutoverctl orders service %s e911 confirmed", l.o.ID), "the E911 addresses are not confirmed, so emergency calls may still use the losing provider's records")
+		l.say("emergency_open", "checklist.e911", fmt.Sprintf("register the addresses, then run: cutoverctl orders service %s e911 confirmed", l.o.ID), "the E911 addresses are not confirmed, so emergency calls may still use the losing provider's records")
 	}
 	var open []string
 	for _, task := range []struct {

@@ -87,7 +87,7 @@ func (l *linter) rescues(route *routing.Route) {
 	r := l.p.Rescue
 	wants := route.Authority == routing.Legacy && r.EarlyDisconnect || route.Authority == routing.SpeakOps && r.FallbackAfterCut
 	if wants && !route.Rescue {
-		l.say("no_rescue_route", string(route.ID), "set rescue on the route, or remove it from the plan", "the plan relies on a rescue that this route does not allow")
+		l.say("no_rescue_route", string(route.ID), "enable rescue on the route, or remove the rescue from the plan", "the plan relies on a rescue that this route does not allow")
 	}
 }
 
@@ -101,7 +101,7 @@ func (l *linter) health(e *EdgeFacts, w way) {
 	case !ok:
 		l.say("route_missing", where, "add the route to this edge's configuration", "the %s route is not configured on this edge", w.side)
 	case h.Alive == 0:
-		l.say("no_healthy_gateway", where, "restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS", "no gateway is responding (0 of %d on the %s side)", h.Of, w.side)
+		l.say("no_healthy_gateway", where, "restore a gateway before arming. If the gateways accept calls but ignore OPTIONS, set probe: { method: none } on the route", "no gateway is responding (0 of %d on the %s side)", h.Of, w.side)
 	case h.Alive < h.Of:
 		l.say("gateway_dark", where, "check that the remaining gateways can carry the full load: cutoverctl gateways", "only %d of %d gateways on the %s side are responding", h.Alive, h.Of, w.side)
 	}
@@ -116,7 +116,7 @@ func (l *linter) fleet() {
 		l.say("revision_pending", string(s.Pending), "wait for it to finish, or see which edge it is waiting for: cutoverctl store status", "an earlier change (%s) is still pending", s.Pending)
 	}
 	if s.Replicas == 0 {
-		l.say("no_replica", "store", "add one, or list no_replica in cutover.accepted_warnings", "Redis has no replica")
+		l.say("no_replica", "store", "add a replica, or list no_replica in cutover.accepted_warnings", "Redis has no replica")
 	}
 }
 
@@ -173,7 +173,7 @@ func (l *linter) edge(e *EdgeFacts) {
 	}
 	switch age := l.f.Now.Sub(e.Table); {
 	case e.Table.IsZero():
-		l.say("edge_table_old", where, "wait for it to finish, or check its connection to Redis", "the edge has not finished loading number records since it started")
+		l.say("edge_table_old", where, "wait for loading to finish, or check the edge's connection to Redis", "the edge has not finished loading number records since it started")
 	case age > l.f.MaxTableAge:
 		l.say("edge_table_old", where, "check its connection to Redis", "the edge's number records were last in sync %s ago", age.Round(time.Millisecond))
 	}

@@ -90,10 +90,10 @@ func (l *linter) carrierWindow() {
 	from, till := h.on(first.UTC, zone)
 	switch {
 	case last.UTC.Before(from):
-		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s activates numbers on demand from %d:00 to %d:00 %s, so at %s they would still be with the losing provider",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s accepts activation requests from %d:00 to %d:00 %s. At %s, the numbers would still be with the losing provider",
 			h.provider, h.from, h.till, h.zone, last)
 	case !first.UTC.Before(till):
-		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s activates numbers on demand from %d:00 to %d:00 %s, and automatically at the end, so the port would be active before the flip at %s",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s accepts activation requests from %d:00 to %d:00 %s, then activates any remaining numbers. The port would be active before the flip at %s",
 			h.provider, h.from, h.till, h.zone, first)
 	}
 }

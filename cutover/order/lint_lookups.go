@@ -59,11 +59,11 @@ func (l *linter) lookup(x *Lookup) {
 		l.each(x.Number, "lookup_incomplete", "", "check the source: cutoverctl lookup NUMBER", "no portability data: %s", x.Error)
 	}
 	if x.NotLosing {
-		l.each(x.Number, "lookup_carrier_differs", cmp.Or(x.Reseller, x.Owner), "check the CSR: the losing provider may be a reseller on that network, but an LSR sent to the wrong carrier is rejected",
+		l.each(x.Number, "lookup_carrier_differs", cmp.Or(x.Reseller, x.Owner), "check the CSR. The losing provider may be a reseller on that network, but an LSR sent to the wrong carrier will be rejected",
 			"the portability data shows %s, but the order's losing provider is %s", cmp.Or(x.Reseller, x.Owner), l.o.LosingProvider)
 	}
 	if l.f.Now.Sub(x.PortedAt) < recentPort {
-		l.each(x.Number, "lookup_recent_port", x.PortedAt.UTC().Format(time.DateOnly), "confirm that the CSR is from the current carrier and that it accepts another port",
+		l.each(x.Number, "lookup_recent_port", x.PortedAt.UTC().Format(time.DateOnly), "confirm that the CSR is from the current carrier and that the carrier allows another port this soon",
 			"the number was ported less than 30 days ago")
 	}
 	record, ok := l.record(x.Number)

@@ -13,7 +13,7 @@ func (l *linter) billing() {
 	case o.BillingNumber == 0, o.NumberType == routing.TollFree && !o.BillingNumber.TollFree(): // a local BTN needs a separate order
 	case o.Scope == Partial && in && o.NewBillingNumber == 0:
 		l.each(o.BillingNumber, "billing_number_in_partial", "billing_number", "set a new BTN with --new-btn (new_billing_number in a file), or remove the BTN from the order",
-			"this partial port takes the BTN, which may disconnect the numbers that stay on the account")
+			"this partial port includes the BTN. Porting it may disconnect the numbers that stay on the account")
 	case o.Scope == Full && !in:
 		l.each(o.BillingNumber, "billing_number_left_behind", "billing_number", "add it to the order, or accept this warning if it is not a working number",
 			"this full port does not include the BTN")
@@ -77,7 +77,7 @@ func (l *linter) others(n routing.PublicNumber) {
 // leaves says how a number comes out of another order.
 func (l *linter) leaves(id ID) string {
 	if l.o.Kind == Switch {
-		return fmt.Sprintf("move it with the cutover of that order: cutoverctl orders show %s", id)
+		return fmt.Sprintf("use that order's cutover to move the number: cutoverctl orders show %s", id)
 	}
 	if l.f.Order != nil {
 		if o := l.f.Order(id); o != nil && o.finished() && o.emergencyOpen() {
@@ -98,7 +98,7 @@ func (l *linter) claims(n routing.PublicNumber, r *routing.Number) {
 		l.each(n, "number_type_differs", kind, "correct the record, or move the number to a separate order", "the record has number_type %s, but the order has %s", kind, o.NumberType)
 	}
 	if first := l.p.Purpose.From(); r.RoutingAuthority != first {
-		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "correct the record, or wait for the cutover that moved the number to settle",
+		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "correct the record, or wait for the number's previous cutover to settle",
 			"the record has routing_authority %s, but the cutover starts from %s", r.RoutingAuthority, first)
 	}
 	if r.PortingState != o.PortingState && o.Kind != Switch {
@@ -114,7 +114,7 @@ func (l *linter) owner(n routing.PublicNumber, r *routing.Number) {
 	case r.CustomerAssignment == "":
 		l.each(n, "customer_missing", "", "assign one: cutoverctl numbers set NUMBER customer_assignment=CUSTOMER", "the number is not assigned to a customer")
 	case !routing.SameName(r.CustomerAssignment, o.CustomerAssignment):
-		l.each(n, "customer_differs", string(r.CustomerAssignment), "verify who owns it, so that the wrong number is not ported",
+		l.each(n, "customer_differs", string(r.CustomerAssignment), "verify who owns the number before porting it",
 			"the number is assigned to customer %s, but the order is for %s", r.CustomerAssignment, o.CustomerAssignment)
 	}
 	serving := r.LosingProvider
@@ -122,7 +122,7 @@ func (l *linter) owner(n routing.PublicNumber, r *routing.Number) {
 		serving = r.CurrentServingProvider
 	}
 	if serving != "" && !routing.SameName(serving, o.LosingProvider) && l.p.Purpose == Arrive {
-		l.each(n, "losing_provider_differs", string(serving), "confirm the current provider, because an LSR sent to the wrong one is rejected",
+		l.each(n, "losing_provider_differs", string(serving), "confirm the current provider; an LSR sent to the wrong provider will be rejected",
 			"the record lists provider %s, but the order's losing provider is %s", serving, o.LosingProvider)
 	}
 }
@@ -132,7 +132,7 @@ func (l *linter) override(n routing.PublicNumber, r *routing.Number) {
 	if v.Kind == routing.OverrideNone || !v.From.Before(l.p.WindowClose.UTC) || !v.Until.After(l.p.WindowOpen.UTC) || !v.Until.After(l.f.Now) {
 		return
 	}
-	l.each(n, "override_in_window", v.Kind.String(), "let it expire before the window opens, or end it: cutoverctl override end NUMBER", "the override %s, set by %s until %s (%s), takes precedence during the window",
+	l.each(n, "override_in_window", v.Kind.String(), "let it expire before the window opens, or end it: cutoverctl override end NUMBER", "override %s (set by %s, expires %s, reason %s) takes precedence during the window",
 		v.Kind, v.Author, v.Until.UTC().Format("2006-01-02T15:04:05Z"), quote(v.Reason))
 }
 
@@ -176,7 +176,7 @@ func (l *linter) blocks() {
 		if have := to - from; have >= 90 && have < 100 {
 			for n := hundred * 100; n < hundred*100+100; n++ {
 				if !l.o.Numbers[from:to].Has(n) {
-					l.each(n, "block_with_holes", fmt.Sprintf("%s-%02d", hundred*100, 99), "check whether they were left out by mistake", "the order has %d numbers of this 100-number block, but omits the rest", have)
+					l.each(n, "block_with_holes", fmt.Sprintf("%s-%02d", hundred*100, 99), "check whether the missing numbers were left out by mistake", "the order includes only %d numbers from this 100-number block", have)
 				}
 			}
 		}

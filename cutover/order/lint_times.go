@@ -24,7 +24,7 @@ func (l *linter) times() {
 	case !l.f.Now.Before(p.WindowClose.UTC) || !armed && soonest.After(p.WindowClose.UTC):
 		l.say("window_over", "window_close", "set a new time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the window closes at %s, but the earliest possible flip is %s", p.WindowClose, soonest.UTC().Format(time.RFC3339))
 	case p.Mode == Scheduled && !p.At.UTC.IsZero() && !armed && soonest.After(p.At.UTC):
-		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the earliest possible flip is %s, but the plan has %s", soonest.UTC().Format(time.RFC3339), p.At)
+		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the earliest possible flip is %s, but the plan schedules it for %s", soonest.UTC().Format(time.RFC3339), p.At)
 	}
 	if length := p.WindowClose.UTC.Sub(p.WindowOpen.UTC); length > 24*time.Hour {
 		l.say("window_long", "window_close", "shorten it to the hours when operators are available", "the window is %s long", length)
@@ -77,7 +77,7 @@ func (l *linter) commitment() {
 	case until.Before(p.WindowOpen.UTC) || from.After(p.WindowClose.UTC):
 		l.say("foc_outside_window", "foc", "request a different FOC date, or move the window: cutoverctl reschedule "+string(p.ID), "the FOC date, %s, is outside the window from %s to %s", foc.Due, p.WindowOpen, p.WindowClose)
 	case from.Before(p.WindowOpen.UTC) || until.After(p.WindowClose.UTC):
-		l.say("foc_partly_outside", "foc", "widen the window, or have an operator available outside it", "the port may activate between %s and %s, but the window is from %s to %s",
+		l.say("foc_partly_outside", "foc", "widen the window, or keep an operator on call for the full FOC period", "the port may activate between %s and %s, but the window is from %s to %s",
 			from.Format(time.RFC3339), until.Format(time.RFC3339), p.WindowOpen, p.WindowClose)
 	}
 	if l.f.Now.After(from.Add(purge)) || p.WindowOpen.UTC.After(from.Add(purge)) {
@@ -110,7 +110,7 @@ func (l *linter) leaving(foc *FOC) {
 	switch at := flip.UTC; {
 	case at.IsZero():
 	case at.Before(gone):
-		l.say("flip_before_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers do not port out until %s, but their calls would be rejected with 404 starting %s", foc.Due, flip)
+		l.say("flip_before_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers do not port out until %s, but calls to them would be rejected with 404 starting %s", foc.Due, flip)
 	case at.Before(gone.Add(goneFor)):
 		l.say("flip_soon_after_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers port out at %s, and calls from carriers with stale routing would be rejected with 404 starting %s", foc.Due, flip)
 	}

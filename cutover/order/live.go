@@ -143,7 +143,7 @@ func (s *stepping) armed(revision cutover.RevisionID) string {
 	switch live.Phase {
 	case Arming:
 		if live.Revision != revision {
-			return fmt.Sprintf("revision %s is not being armed; %s is", revision, live.Revision)
+			return fmt.Sprintf("revision %s is not being armed; the active revision is %s", revision, live.Revision)
 		}
 		live.Phase = Armed
 		if s.o.PortingState == routing.FOCConfirmed {
@@ -154,7 +154,7 @@ func (s *stepping) armed(revision cutover.RevisionID) string {
 		live.Revision = revision // a move
 	case Cancelling: // it was committed before it could be aborted: cancel what is armed now
 		live.Revision = revision
-		s.effects = append(s.effects, CancelCutover{live.Cutover, "it was armed while it was being canceled"})
+		s.effects = append(s.effects, CancelCutover{live.Cutover, "arming completed after cancellation was requested"})
 	default:
 		return fmt.Sprintf("cutover %s is %s", live.Cutover, live.Phase)
 	}

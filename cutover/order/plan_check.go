@@ -134,7 +134,7 @@ func (e *Rules) check(r report, purpose Purpose) {
 		r.add("lrns", "not a valid list of LRNs", "list 1 to 100 numbers in E.164 format")
 	}
 	if e.NativeIngress != nil && purpose == Return {
-		r.add("native_ingress", "cannot prove a snapback", "use provider_webhook, or routing_number with the LRNs of the original switch")
+		r.add("native_ingress", "cannot be used as evidence of a snapback", "use provider_webhook, or routing_number with the LRNs of the original switch")
 	}
 }
 

@@ -188,7 +188,7 @@ func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy P
 		case !a.By.may(Approver):
 			why = fmt.Sprintf("%s does not have the approver role", a.By.Name)
 		case a.By.Is(by.Name) || a.By.Is(p.Plan.Author):
-			why = fmt.Sprintf("%s approved it, but also planned it or is carrying it out; a second person is required", a.By.Name)
+			why = fmt.Sprintf("%s cannot approve an action that they planned or are performing; a second person is required", a.By.Name)
 		default:
 			return nil
 		}

@@ -150,7 +150,7 @@ func (s *stepping) advance(to routing.PortingState) string {
 	case o.alreadyPassed(to):
 		return ""
 	case o.Live.flips() && to != routing.PortedOut:
-		return fmt.Sprintf("cutover %s is %s; cancel it first, or record an exception, which cancels it", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is %s; cancel it first, or record an exception to cancel it automatically", o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.Live != nil, to == routing.SnappedBack && o.Live != nil && o.Live.Phase != RolledBack:
 		return fmt.Sprintf("%s is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.PortingState == routing.Ported && o.emergencyOpen():
@@ -164,7 +164,7 @@ func (s *stepping) advance(to routing.PortingState) string {
 	failed := to == routing.Submitted && o.Validation.State == Failed // most carriers validate after the submission; arming waits for it
 	if reason := o.lacks(
 		prerequisite{paper && o.LOA == nil, "a signed LOA", "loa %s"},
-		prerequisite{failed, "corrected account details, because validation failed", "account %s pending"},
+		prerequisite{failed, "corrected account details after the failed validation", "account %s pending"},
 	); reason != "" {
 		return reason
 	}
@@ -285,7 +285,7 @@ func (s *stepping) activation(numbers Numbers) string {
 	o := &s.o
 	switch {
 	case o.Kind != PortIn:
-		return "this order is a port-out; to record that it is complete, use cutoverctl orders advance with ported_out"
+		return "this order is a port-out; to mark it complete, use cutoverctl orders advance ORDER ported_out"
 	case o.PortingState == routing.Ported || o.PortingState == routing.Settled || o.PortingState == routing.CPRActive:
 		return "" // said twice
 	case !takesFOC(o.PortingState) && !o.PortingState.ComesToUs() || o.PortingState == routing.SnapbackPending:

@@ -55,7 +55,7 @@ func (s *stepping) lift(ev ExceptionCleared) string {
 	case strings.TrimSpace(ev.Reason) == "":
 		return "the reason is missing; describe what changed with --reason"
 	case ev.Kind == ConflictOf && ev.Side != Losing && s.now.Before(o.Exceptions[i].Since.Add(conflictTimer)):
-		return fmt.Sprintf("until %s, only the losing provider can clear a conflict; if it did, add --side losing",
+		return fmt.Sprintf("only the losing provider can clear this conflict before %s; if they have cleared it, add --side losing",
 			o.Exceptions[i].Since.Add(conflictTimer).UTC().Format(time.RFC3339))
 	}
 	s.drop(ev.Kind)

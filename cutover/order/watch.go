@@ -61,7 +61,7 @@ func (p *Plan) checkWatch(r report) {
 		at.addf("for", "use a duration between 1m and 24h", "%s is out of range", p.Watch.For)
 	}
 	if len(p.Watch.TestNumbers) > mostTestNumber {
-		at.addf("test_numbers", "choose a few that always answer", "%d numbers exceed the limit of %d", len(p.Watch.TestNumbers), mostTestNumber)
+		at.addf("test_numbers", "choose a few numbers that always answer", "%d numbers exceed the limit of %d", len(p.Watch.TestNumbers), mostTestNumber)
 	}
 	p.checkByCarrier(at.under("by_carrier"))
 	if auto == nil {
@@ -76,7 +76,7 @@ func (p *Plan) checkWatch(r report) {
 	}
 	switch within := auto.Within; {
 	case within < Span(time.Minute) || within.Duration() > p.Watch.Length():
-		at.addf("within", "use a duration between 1m and watch.for", "%s is out of range, because the new side is monitored for %s", within, p.Watch.Length())
+		at.addf("within", "use a duration between 1m and watch.for", "%s is out of range; the new side is monitored for %s", within, p.Watch.Length())
 	case p.Rollback.Within > 0 && within > p.Rollback.Within:
 		at.addf("within", "shorten it, or increase rollback.within", "%s is longer than rollback.within (%s)", within, p.Rollback.Within)
 	}
@@ -96,7 +96,7 @@ func (p *Plan) checkByCarrier(r report) {
 		r.addf("every", "use a duration between 10s and watch.for", "%s is out of range", by.Every)
 	}
 	if by.PageAfter < 0 || by.PageAfter.Duration() > p.Watch.Length() {
-		r.addf("page_after", "use a duration no longer than watch.for", "%s is out of range, because the new side is monitored for %s", by.PageAfter, p.Watch.Length())
+		r.addf("page_after", "use a duration no longer than watch.for", "%s is out of range; the new side is monitored for %s", by.PageAfter, p.Watch.Length())
 	}
 }
 
@@ -104,7 +104,7 @@ func (p *Plan) checkByCarrier(r report) {
 // carrier to call them by.
 func (l *linter) watch() {
 	if l.p.Watch.ByCarrier != nil && !slices.ContainsFunc(l.f.Edges, func(e EdgeFacts) bool { return e.Member && !e.Off && e.TestCarrier != "" }) {
-		l.say("no_test_carrier", "watch.by_carrier", "configure cutover.test_carrier on at least one edge, or remove by_carrier", "the plan calls for test calls through a carrier, but no edge has a test carrier")
+		l.say("no_test_carrier", "watch.by_carrier", "configure cutover.test_carrier on at least one edge, or remove by_carrier", "the plan requires test calls through a carrier, but no edge has a test carrier")
 	}
 	for _, n := range l.p.Watch.TestNumbers {
 		if !l.o.Numbers.Has(n) {

@@ -16,4 +16,4 @@ type NotTakenError struct {
 	Carrier, Why string
 }
 
-func (e *NotTakenError) Error() string { return e.Carrier + " rejected the answer: " + e.Why }
+func (e *NotTakenError) Error() string { return e.Carrier + " rejected the response: " + e.Why }

@@ -173,11 +173,11 @@ func TestTheOrderFollows(t *testing.T) {
 func TestCheck(t *testing.T) {
 	good := asked(t, "telnyx")
 	for want, change := range map[string]func(*Request){
-		"carrier: missing":          func(r *Request) { r.Carrier = "" },
-		"request: \"a b\"":          func(r *Request) { r.ID = "a b" },
-		"until: missing":            func(r *Request) { r.Until = order.Wall{} },
-		"must be after the request": func(r *Request) { r.Until.UTC = came },
-		"more than 60 days after":   func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
+		"carrier: missing":                        func(r *Request) { r.Carrier = "" },
+		"request: \"a b\"":                        func(r *Request) { r.ID = "a b" },
+		"until: missing":                          func(r *Request) { r.Until = order.Wall{} },
+		"must be later than the time the request": func(r *Request) { r.Until.UTC = came },
+		"more than 60 days after":                 func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
 	} {
 		r := good
 		change(&r)

@@ -106,9 +106,9 @@ func (r *Request) Check() error {
 	name("support_key", r.Key, false)
 	switch until := r.Until.UTC; {
 	case until.IsZero():
-		wrong = append(wrong, fmt.Errorf("until: missing; the response deadline of %s is not known, so enter it with its time zone", r.Carrier))
+		wrong = append(wrong, fmt.Errorf("until: missing; the response deadline for %s is unknown, so enter a deadline with a time zone", r.Carrier))
 	case !until.After(r.Received):
-		wrong = append(wrong, fmt.Errorf("until: %s must be after the request was received, at %s", r.Until, r.Received.UTC().Format(time.RFC3339)))
+		wrong = append(wrong, fmt.Errorf("until: %s must be later than the time the request was received (%s)", r.Until, r.Received.UTC().Format(time.RFC3339)))
 	case until.Sub(r.Received) > maxSilence:
 		wrong = append(wrong, fmt.Errorf("until: %s is more than 60 days after the request; check the year", r.Until))
 	}

@@ -24,14 +24,14 @@ cutover_cancelled {"revision":"r2","cancels":"r1"} ->
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
 	refused: cannot arm order o-1: the order is in state conflict, but arming a port_in requires foc_confirmed; once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
-	refused: cannot clear an exception of order o-1: until 2026-03-02T21:00:00Z, only the losing provider can clear a conflict; if it did, add --side losing
+	refused: cannot clear an exception on order o-1: only the losing provider can clear this conflict before 2026-03-02T21:00:00Z; if they have cleared it, add --side losing
 now 2026-03-02T21:00:00Z
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
 	porting_state=jeopardy foc=v1 open=jeopardy
 	write conflict -> foc_confirmed -> jeopardy
 	tell order.cleared: order o-1: conflict cleared: sorted out; arm the cutover again
 exception_cleared {"kind":"conflict","side":"gaining","reason":"again"} ->
-	refused: cannot clear an exception of order o-1: the order has no open conflict
+	refused: cannot clear an exception on order o-1: the order has no open conflict
 exception_cleared {"kind":"jeopardy","reason":"facility ready"} ->
 	porting_state=foc_confirmed foc=v1
 	write jeopardy -> foc_confirmed
@@ -43,7 +43,7 @@ exception_raised {"exception":{"kind":"rejected","reason":"wrong PIN"}} ->
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
 	refused: cannot arm order o-1: the order is in state rejected, but arming a port_in requires foc_confirmed; correct the order and resubmit it: cutoverctl orders submit o-1
 exception_cleared {"kind":"rejected","reason":"right PIN"} ->
-	refused: cannot clear an exception of order o-1: a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit
+	refused: cannot clear an exception on order o-1: a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit
 advanced {"to":"submitted"} ->
 	porting_state=submitted
 	write rejected -> submitted

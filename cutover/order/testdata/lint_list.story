@@ -1,7 +1,7 @@
 # The billing number.
 order scope="partial"
 lint ->
-	error billing_number_in_partial (billing_number): This partial port takes the BTN, which may disconnect the numbers that stay on the account (1: +12025550100). Set a new BTN with --new-btn (new_billing_number in a file), or remove the BTN from the order
+	error billing_number_in_partial (billing_number): This partial port includes the BTN. Porting it may disconnect the numbers that stay on the account (1: +12025550100). Set a new BTN with --new-btn (new_billing_number in a file), or remove the BTN from the order
 order new_billing_number="+12025550190"
 lint ->
 	nothing
@@ -28,4 +28,4 @@ order numbers=["+12025550100 - +12025550147","+12025550149 - +12025550199"]
 order billing_number=null
 lint ->
 	error number_unknown: No number record (96: +12025550103, +12025550104, +12025550105, +12025550106, +12025550107, ...). Check for a typo, or create the record by planning again with --create-records
-	warning block_with_holes (+12025550100-99): The order has 99 numbers of this 100-number block, but omits the rest (1: +12025550148). Check whether they were left out by mistake
+	warning block_with_holes (+12025550100-99): The order includes only 99 numbers from this 100-number block (1: +12025550148). Check whether the missing numbers were left out by mistake

@@ -12,9 +12,9 @@ lint ->
 # Another carrier serves one number, and another was just ported.
 lookups {"numbers":[{"number":"+12025550100","owner":"north","ported_at":"2026-02-20T00:00:00Z"},{"number":"+12025550101","owner":"West Networks","reseller":"Westel","not_losing":true}]}
 lint ->
-	warning lookup_carrier_differs (Westel): The portability data shows Westel, but the order's losing provider is north (1: +12025550101). Check the CSR: the losing provider may be a reseller on that network, but an LSR sent to the wrong carrier is rejected
+	warning lookup_carrier_differs (Westel): The portability data shows Westel, but the order's losing provider is north (1: +12025550101). Check the CSR. The losing provider may be a reseller on that network, but an LSR sent to the wrong carrier will be rejected
 	warning lookup_carriers_mixed: The numbers are on 2 networks: West Networks, north. Expect the order to be split, with one FOC date per carrier
-	warning lookup_recent_port (2026-02-20): The number was ported less than 30 days ago (1: +12025550100). Confirm that the CSR is from the current carrier and that it accepts another port
+	warning lookup_recent_port (2026-02-20): The number was ported less than 30 days ago (1: +12025550100). Confirm that the CSR is from the current carrier and that the carrier allows another port this soon
 # An rn_pinned route needs the old LRN.
 route legacy-main target=rn_pinned
 record +12025550100 legacy_destination=+12025559000

@@ -2,8 +2,8 @@
 edge e2 legacy=0/2
 edge e3 speakops=0/1 legacy=1/2
 lint ->
-	error no_healthy_gateway (e2~1, route legacy-main): No gateway is responding (0 of 2 on the legacy side). Restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS
-	error no_healthy_gateway (e3~1, route speakops-main): No gateway is responding (0 of 1 on the speakops side). Restore a gateway before arming, or set probe: { method: none } on the route if its gateways take calls but ignore OPTIONS
+	error no_healthy_gateway (e2~1, route legacy-main): No gateway is responding (0 of 2 on the legacy side). Restore a gateway before arming. If the gateways accept calls but ignore OPTIONS, set probe: { method: none } on the route
+	error no_healthy_gateway (e3~1, route speakops-main): No gateway is responding (0 of 1 on the speakops side). Restore a gateway before arming. If the gateways accept calls but ignore OPTIONS, set probe: { method: none } on the route
 	warning gateway_dark (e3~1, route legacy-main): Only 1 of 2 gateways on the legacy side are responding. Check that the remaining gateways can carry the full load: cutoverctl gateways
 edge all legacy=2/2 speakops=1/1
 route legacy-main target=pstn_same_tn
@@ -17,8 +17,8 @@ plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
 	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
 	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
-	warning no_rescue_route (legacy-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan
-	warning no_rescue_route (speakops-main): The plan relies on a rescue that this route does not allow. Set rescue on the route, or remove it from the plan
+	warning no_rescue_route (legacy-main): The plan relies on a rescue that this route does not allow. Enable rescue on the route, or remove the rescue from the plan
+	warning no_rescue_route (speakops-main): The plan relies on a rescue that this route does not allow. Enable rescue on the route, or remove the rescue from the plan
 route legacy-main target=direct_sip rescue
 plan rescue={"early_disconnect":true}
 plan rollback={"when":"calls fail","by":"bo","within":"4h"}
@@ -26,7 +26,7 @@ lint ->
 	nothing
 plan watch={"test_numbers":["+12025550100"],"by_carrier":{"page_after":"30m"}}
 lint ->
-	warning no_test_carrier (watch.by_carrier): The plan calls for test calls through a carrier, but no edge has a test carrier. Configure cutover.test_carrier on at least one edge, or remove by_carrier
+	warning no_test_carrier (watch.by_carrier): The plan requires test calls through a carrier, but no edge has a test carrier. Configure cutover.test_carrier on at least one edge, or remove by_carrier
 edge e2 carrier=acme
 lint ->
 	nothing

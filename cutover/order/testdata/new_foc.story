@@ -25,7 +25,7 @@ arm_failed {"revision":"r0","reason":"edge e2 refused"} ->
 	refused: cannot apply arm_failed to order o-1: revision r0 is not being armed
 arm_committed {"revision":"r3"} ->
 	porting_state=foc_confirmed foc=v2 c-1=cancelling
-	cancel c-1 because it was armed while it was being canceled
+	cancel c-1 because arming completed after cancellation was requested
 cutover_cancelled {"revision":"r4","cancels":"r3"} ->
 	porting_state=foc_confirmed foc=v2
 	tell cutover.cancelled: cutover c-1 is canceled

@@ -15,7 +15,7 @@ account_checked {"state":"failed","detail":"wrong PIN"} ->
 	porting_state=validating
 	tell order.account_failed: order o-1: account validation is failed wrong PIN
 advanced {"to":"submitted"} ->
-	refused: cannot advance order o-1: it still needs corrected account details, because validation failed (cutoverctl orders account o-1 pending)
+	refused: cannot advance order o-1: it still needs corrected account details after the failed validation (cutoverctl orders account o-1 pending)
 account_checked {"state":"pending"} ->
 	porting_state=validating
 	tell order.account_pending: order o-1: account validation is pending
@@ -47,7 +47,7 @@ arm_started {"cutover":"c-1","revision":"r1","purpose":"snapback","foc":"v1"} ->
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_in","foc":"v1"} ->
 	porting_state=foc_confirmed foc=v1 c-1=arming
 arm_committed {"revision":"r2"} ->
-	refused: cannot apply arm_committed to order o-1: revision r2 is not being armed; r1 is
+	refused: cannot apply arm_committed to order o-1: revision r2 is not being armed; the active revision is r1
 arm_committed {"revision":"r1"} ->
 	porting_state=armed foc=v1 c-1=armed
 	write foc_confirmed -> armed
