@@ -27,7 +27,7 @@ func drawBoard(p *paper, g *glance, store time.Time, wide, high int) {
 		if g.chain.Recovered {
 			p.flow(wide, brief.Strong("soft", "%s", state))
 		} else {
-			p.flow(wide, brief.Strong("soft", "%s", state), brief.Strong("bad", " Redis has not recovered, so cutovers cannot be changed."))
+			p.flow(wide, brief.Strong("soft", "%s", state), brief.Strong("bad", " Cutovers cannot be changed until Redis recovery completes."))
 		}
 	})
 	room := high - strings.Count(foot, "\n") - 3

@@ -27,14 +27,14 @@ type callsCmd struct {
 	Since   moment `placeholder:"TIME" help:"Show calls that started at or after this time: an RFC 3339 timestamp, or an age such as 10m."`
 	Until   moment `placeholder:"TIME" help:"Show calls that started before this time."`
 	Limit   int    `default:"100" placeholder:"N" help:"Show at most the N most recent calls (default: ${default})."`
-	After   string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
+	After   string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 	Follow  bool   `short:"f" help:"Stream new calls until interrupted."`
 	filterFlag
 }
 
 // Help implements kong.HelpProvider.
 func (callsCmd) Help() string {
-	return "Each edge keeps SIP messages in memory for calls in progress, each trunk's most recent calls, failed calls and calls from test trunks, up to telemetry.ladders.memory."
+	return "Each edge keeps the SIP messages of active calls, failed calls, calls from test trunks and each trunk's most recent calls. Memory use is limited by telemetry.ladders.memory."
 }
 
 // Run implements the command.

@@ -18,7 +18,7 @@ type carriersCmd struct {
 
 type carriersCheckCmd struct {
 	Carrier string `arg:"" optional:"" placeholder:"CARRIER" help:"Account name from carriers.accounts (default: all accounts)."`
-	Report  string `type:"path" placeholder:"FILE" help:"Also write a report to attach to a bug. It omits credentials, order IDs, numbers and customer data."`
+	Report  string `type:"path" placeholder:"FILE" help:"Also write a file to attach to a bug report. It omits credentials, order IDs, numbers and customer data."`
 }
 
 // Help implements kong.HelpProvider.

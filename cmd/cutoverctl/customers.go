@@ -20,7 +20,7 @@ type customersCmd struct {
 }
 
 type customersShowCmd struct {
-	Customer string `arg:"" placeholder:"CUSTOMER" help:"Customer name, as in the customer_assignment field of the number records."`
+	Customer string `arg:"" placeholder:"CUSTOMER" help:"Customer name (the customer_assignment field in number records)."`
 }
 
 // Run implements the command.
@@ -37,7 +37,7 @@ func (c *customersShowCmd) Run(ctx context.Context, d *desk) error {
 }
 
 type customersSetCmd struct {
-	Customer      string  `arg:"" placeholder:"CUSTOMER" help:"Customer name, as in the customer_assignment field of the number records."`
+	Customer      string  `arg:"" placeholder:"CUSTOMER" help:"Customer name (the customer_assignment field in number records)."`
 	Name          *string `placeholder:"NAME" help:"Name on the account."`
 	ZIP           *string `name:"zip" placeholder:"ZIP" help:"ZIP or postal code of the service address."`
 	AccountNumber *string `placeholder:"NUMBER" help:"Account number that you assigned to the customer."`
@@ -100,7 +100,7 @@ func drawReview(p *paper, r *admin.PortOutReview) {
 	}
 	p.table([]string{"FIELD", "SUBMITTED", "RESULT"}, rows)
 	if r.Customer == "" {
-		p.line("%s", p.in(wary, "The request was not compared with a customer record because its numbers do not share one customer_assignment."))
+		p.line("%s", p.in(wary, "The request was not compared with a customer record because its numbers do not all have the same customer_assignment."))
 	} else if slices.ContainsFunc(r.Fields, func(f admin.PortOutField) bool { return f.Result == "not_on_file" }) {
 		p.line("%s", p.in(faint, printable(fmt.Sprintf("To add the missing fields: cutoverctl customers set %q", r.Customer))))
 	}

@@ -45,7 +45,7 @@ func TestACutoverFromPlanToRollback(t *testing.T) {
 	}
 	show("anna", exitOK, "store")
 	show("viv", exitForbidden, "store init --yes --reason first")
-	show("anna", exitOK, "store init --reason", "the first chain")
+	show("anna", exitOK, "store init --reason", "initial setup")
 	show("anna", exitConflict, "store init --yes --reason again")
 	show("viv", exitForbidden, "plan -")
 	show("anna", exitFailed, "plan --order o-1007 --numbers +12025550100 --losing north --gaining speakops --customer cust-1 --window 2026-03-01T04:00/2026-03-01T06:00 --at 2026-03-01T05:00 --zone America/Chicago --foc 2")

@@ -30,7 +30,7 @@ func (c *replaceCmd) Run(ctx context.Context, d *desk) error {
 	}
 	question := fmt.Sprintf("Re-register %s? Its old data directory must never be used again, and no other process may run as %s.", c.Edge, c.Edge)
 	if last {
-		question = fmt.Sprintf("Re-register %s as the only edge? Its old data directory, and those of all other edges that used this Redis, must never be used again.", c.Edge)
+		question = fmt.Sprintf("Re-register %s as the only edge? The old data directories of this edge and all other edges that used this Redis must never be used again.", c.Edge)
 	}
 	if err := d.sure(c.Yes, question); err != nil {
 		return err
@@ -79,7 +79,7 @@ type stillRuns struct {
 }
 
 func (e stillRuns) Error() string {
-	return fmt.Sprintf("%s is still running with its registered data directory; if a second edge has the same edge.id, give that edge a unique ID", e.name)
+	return fmt.Sprintf("%s is still running with its registered data directory; if two edges share an edge.id, give each a unique ID", e.name)
 }
 
 // lost is the identity that was lost. last says that the fleet has no other live member.

@@ -24,15 +24,15 @@ type emergencyCmd struct {
 	To      string   `xor:"action" placeholder:"SIDE" help:"Side to route calls to: legacy or speakops."`
 	For     string   `default:"1h" placeholder:"DURATION" help:"How long the switch lasts, up to 24h (default: ${default})."`
 	End     bool     `xor:"action" help:"End the switch for these targets."`
-	Reason  string   `placeholder:"REASON" help:"Reason for the alert and the journal. Required."`
-	Yes     bool     `short:"y" hidden:"" help:"Accepted for symmetry; this command never prompts."`
+	Reason  string   `placeholder:"REASON" help:"Reason to include in the alert and the journal. Required."`
+	Yes     bool     `short:"y" hidden:"" help:"Has no effect; this command never prompts."`
 }
 
 // Help implements kong.HelpProvider.
 func (emergencyCmd) Help() string {
 	return `Use this when a rollback is not possible, for example because Redis or an edge is down. It needs no approval.
-The request goes to every edge in your configuration file, and each edge passes it on to the others.
-The switch pages on-call and expires automatically, so follow it with a rollback.
+The request goes to every edge in your configuration file, and each edge forwards it to its peers.
+The switch pages the on-call engineer. It expires automatically, so follow up with a rollback.
 Exits with status 3 if an edge was not reached.
 
   cutoverctl emergency c-7 --to legacy --for 1h --reason "SpeakOps is down"
@@ -154,7 +154,7 @@ func drawEmergency(p *paper, r *admin.EmergencyResult) {
 		p.line("%s", p.in(bad, fmt.Sprintf("%s was skipped (%s); see: cutoverctl explain %[1]s", n, r.Skipped[n])))
 	}
 	if slices.ContainsFunc(r.Edges, func(e admin.EmergencyEdge) bool { return !e.Reached }) {
-		p.line("%s", p.in(wary, "An edge that was not reached applies it as soon as it is in contact with another edge or with Redis."))
+		p.line("%s", p.in(wary, "Edges that were not reached will apply the change when they reconnect to another edge or to Redis."))
 	}
 }
 

@@ -165,7 +165,7 @@ func drawExplained(p *paper, all []explained) {
 		case e.Same == nil || *e.Same:
 		case e.Since:
 			since++
-			row[4] = cell{"was " + e.Recorded + " (number changed since)", plain}
+			row[4] = cell{"was " + e.Recorded + " (record has changed)", plain}
 		default:
 			other++
 			row[4] = cell{"was " + e.Recorded, wary}
@@ -177,7 +177,7 @@ func drawExplained(p *paper, all []explained) {
 		p.line("%s", p.in(wary, fmt.Sprintf("%s of %d would be routed differently", count(other, "call"), len(all))))
 	}
 	if since > 0 {
-		p.line("%s of %d would be routed differently because the number changed after the call; to use the data from that time, run cutoverctl replay FILE", count(since, "call"), len(all))
+		p.line("%s of %d would be routed differently because the number changed after the call. To use the number's data at the time of the call, run cutoverctl replay FILE", count(since, "call"), len(all))
 	}
 }
 
@@ -228,7 +228,7 @@ func appendCall(all []recorded, call *recorded, name string) ([]recorded, error)
 	case len(all) == maxCalls:
 		return nil, fmt.Errorf("%s has more than %d calls; split it into smaller files", name, maxCalls)
 	case max(len(call.Number), len(call.Trunk), len(call.Caller)) > maxCallValue:
-		return nil, fmt.Errorf("%s:%d: a number, trunk or caller is longer than %d bytes; expected one call on each line", name, call.line, maxCallValue)
+		return nil, fmt.Errorf("%s:%d: a number, trunk or caller is longer than %d bytes; expected one call per line", name, call.line, maxCallValue)
 	}
 	return append(all, *call), nil
 }
@@ -257,7 +257,7 @@ func readCallTable(f io.Reader, name string, warnings io.Writer) (all []recorded
 			case column != "":
 				return fmt.Errorf("%s: unknown column %.40q; valid columns are number, trunk, caller and at", name, names[i])
 			case value != "":
-				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; name it number, trunk, caller or at", name, line, i+1, value)
+				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; label the column number, trunk, caller or at", name, line, i+1, value)
 			}
 		}
 		all, err = appendCall(all, &one, name)
@@ -308,7 +308,7 @@ func readRecords(f io.Reader, name string) (all []recorded, err error) {
 		}
 	}
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return nil, fmt.Errorf("%s:%d: the line is longer than %d MiB; expected one decision record on each line", name, n, maxRecord>>20)
+		return nil, fmt.Errorf("%s:%d: the line is longer than %d MiB; expected one decision record per line", name, n, maxRecord>>20)
 	}
 	return all, lines.Err()
 }

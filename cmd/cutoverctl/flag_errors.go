@@ -67,7 +67,7 @@ func (names flagNames) translate(err error) error {
 		text := generatedLine.ReplaceAllString(e.Message, "")
 		switch m := fieldError.FindStringSubmatch(text); {
 		case m != nil && m[1] == "cutover.evidence":
-			invalid = append(invalid, "--mode on_evidence needs evidence rules, which only an order file can set; see cutoverctl manual evidence")
+			invalid = append(invalid, "--mode on_evidence requires evidence rules, which can be set only in an order file; see cutoverctl manual evidence")
 		case m == nil || names.of(m[1]) == "":
 			invalid = append(invalid, text)
 		case !fieldMissing.MatchString(m[2]):
@@ -105,7 +105,7 @@ func (c *planInput) inFlagTerms(p *admin.Planned, err error) error {
 	}
 	for i := range p.Lint.Findings {
 		if f := &p.Lint.Findings[i]; f.Name == "loa_missing" && len(c.Numbers) > 0 {
-			f.Do = "once the customer has signed it, add --loa-signed DATE"
+			f.Do = "after the customer signs the LOA, add --loa-signed DATE"
 		}
 	}
 	return planFlagNames.translate(err)

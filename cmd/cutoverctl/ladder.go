@@ -14,9 +14,9 @@ import (
 
 type ladderCmd struct {
 	Call   string `arg:"" optional:"" help:"Call ID from cutoverctl calls, or a prefix of it."`
-	Number string `short:"n" placeholder:"NUMBER" help:"Show the most recent call to or from this number, instead of a call ID."`
+	Number string `short:"n" placeholder:"NUMBER" help:"Show the most recent call to or from this number. Use instead of a call ID."`
 	Bodies bool   `short:"b" help:"Include the full text of each SIP message. Requires the operator role."`
-	Pcap   string `placeholder:"FILE" help:"Write the messages to a pcap file for Wireshark, or to standard output with -. Requires the operator role."`
+	Pcap   string `placeholder:"FILE" help:"Write the messages to a pcap file for Wireshark. Use - for standard output. Requires the operator role."`
 }
 
 // Run implements the command.

@@ -9,7 +9,7 @@ import (
 )
 
 type limitsCmd struct {
-	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest unknown sources and the N that most recently attempted a call (default: ${default})."`
+	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest unknown sources and the last N to attempt a call (default: ${default})."`
 	listFlags
 }
 
@@ -53,7 +53,7 @@ func (c *limitsCmd) Run(ctx context.Context, d *desk) error {
 		}
 		callers := slices.DeleteFunc(slices.Clone(offenders), func(o admin.Offender) bool { return o.Trunk == "" })
 		if len(callers) > 0 {
-			p.line("%s", p.in(bold, "These unknown sources attempted calls. If one is your carrier, add its line under trunks in the edge configuration:"))
+			p.line("%s", p.in(bold, "These unknown sources attempted calls. If you recognize your carrier, add its entry under trunks in the edge configuration:"))
 		}
 		for _, o := range callers {
 			p.line("  %s", p.in(plain, o.Trunk))

@@ -11,7 +11,7 @@ import (
 type linksCmd struct {
 	List     linksListCmd     `cmd:"" default:"withargs" help:"List active links."`
 	Make     linksMakeCmd     `cmd:"" help:"Create a read-only link. The page shows call counts and the countdown, but no phone numbers."`
-	Withdraw linksWithdrawCmd `cmd:"" help:"Revoke a link. Pages opened with it close within seconds."`
+	Withdraw linksWithdrawCmd `cmd:"" help:"Revoke a link. Current viewers lose access within seconds."`
 }
 
 type linksListCmd struct{ listFlags }

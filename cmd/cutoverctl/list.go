@@ -8,14 +8,14 @@ import (
 
 // filterFlag is the --filter flag of every list command.
 type filterFlag struct {
-	Filter []string `sep:"none" placeholder:"CONDITION" help:"Show only matching items: FIELD=A,B, FIELD!=A, FIELD~TEXT, FIELD<N or FIELD>TIME, with the field names of --json. Repeat to combine."`
+	Filter []string `sep:"none" placeholder:"CONDITION" help:"Show only matching items: FIELD=A,B, FIELD!=A, FIELD~TEXT, FIELD<N or FIELD>TIME, using field names from --json output. Can be repeated."`
 }
 
 // listFlags filter and page a list that is shown in full by default.
 type listFlags struct {
 	filterFlag
 	Limit uint   `placeholder:"N" help:"Show at most N items, sorted by ID."`
-	After string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
+	After string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 }
 
 // get fetches the selected part of the list at path into out.

@@ -10,9 +10,9 @@ import (
 )
 
 type numbersLostCmd struct {
-	Limit int    `default:"1000" placeholder:"N" help:"Show at most N records (default: ${default}). The total counts all of them."`
+	Limit int    `default:"1000" placeholder:"N" help:"Show at most N records (default: ${default}). The total includes records not shown."`
 	Rows  bool   `help:"Print JSON Lines for sipedge numbers reapply. Use this if no edge has redis.writer."`
-	After string `placeholder:"CURSOR" help:"Show the next page, starting after this value."`
+	After string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 	filterFlag
 }
 
@@ -42,7 +42,7 @@ func (c *numbersLostCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table([]string{"NUMBER", "AUTHORITY", "STATE", "CUSTOMER", "WRITTEN"}, rows)
 		p.nextPage(page.Paging)
-		p.line("%s missing from Redis and served from memory. To write missing records back: cutoverctl numbers reapply", count(page.Count, "record"))
+		p.line("%s missing from Redis and served from memory. To restore missing records: cutoverctl numbers reapply", count(page.Count, "record"))
 	})
 }
 

@@ -43,7 +43,7 @@ type commands struct {
 	globals
 
 	Status   statusCmd   `cmd:"" help:"Show the status of an edge or a cutover. Add --watch for a live dashboard."`
-	Edges    edgesCmd    `cmd:"" help:"List the edges in the fleet, declare one off, or replace one."`
+	Edges    edgesCmd    `cmd:"" help:"List or replace edges, or declare an edge permanently off."`
 	Trunks   trunksCmd   `cmd:"" help:"List inbound trunks and their usage."`
 	Limits   limitsCmd   `cmd:"" help:"Show call limits, current usage and unknown sources on this edge."`
 	Gateways gatewaysCmd `cmd:"" help:"List outbound gateways and their health."`
@@ -71,7 +71,7 @@ type commands struct {
 	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
 	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
 	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, then request approval to arm them."`
-	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve cutovers planned by another operator. If approval was requested, this also arms them."`
+	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve cutovers planned by another operator. Those with a pending request are also armed."`
 	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers so that they flip as planned."`
 	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Move armed cutovers to another time within their window."`
 	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Set a new time and window for cutovers, and request approval again."`
@@ -87,7 +87,7 @@ type commands struct {
 	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Add a note to a cutover, or list its notes."`
 	Links      linksCmd      `cmd:"" group:"Cutovers" help:"Manage read-only links for viewing a cutover without a token."`
 	Backup     backupCmd     `cmd:"" group:"Cutovers" help:"Back up numbers, orders, cutovers and the journal to a file."`
-	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Restore data that Redis and the edges have lost from a backup."`
+	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Restore from a backup after Redis and the edges lose data."`
 
 	Manual     manualCmd                 `cmd:"" help:"Print, search or list manual pages."`
 	Completion kongcompletion.Completion `cmd:"" help:"Set up tab completion for bash, zsh or fish."`
@@ -215,7 +215,7 @@ func report(err error, to io.Writer, zone *time.Location) int {
 			people.line("  %s", people.in(plain, m.Message))
 		}
 		if p.Status == http.StatusUnauthorized {
-			people.line("To choose the token that is sent, set CUTOVERCTL_CONFIG or CUTOVERCTL_TOKEN.")
+			people.line("To specify a token, set CUTOVERCTL_CONFIG or CUTOVERCTL_TOKEN.")
 		}
 	}
 	return codeOf(err)

@@ -23,7 +23,7 @@ type numbersCmd struct {
 	Approve  numbersApproveCmd  `cmd:"" help:"Approve and apply a change requested by another operator."`
 	Withdraw numbersWithdrawCmd `cmd:"" help:"Withdraw or decline a requested change."`
 
-	Lost    numbersLostCmd    `cmd:"" help:"List records that Redis lost in a restart or flush but this edge still has."`
+	Lost    numbersLostCmd    `cmd:"" help:"List records on this edge that Redis lost in a restart or flush."`
 	Reapply numbersReapplyCmd `cmd:"" help:"Write lost records back to Redis."`
 }
 
@@ -87,7 +87,7 @@ type numbersListCmd struct {
 	Customer  string `placeholder:"CUSTOMER" help:"Show only this customer's numbers."`
 	Override  bool   `help:"Show only numbers with an override."`
 	Limit     int    `default:"100" placeholder:"N" help:"Show at most N numbers, or all if N is 0 (default: ${default})."`
-	After     string `placeholder:"NUMBER" help:"Show the next page, starting after this value."`
+	After     string `placeholder:"NUMBER" help:"Show the next page, starting after this number."`
 }
 
 // Run asks page by page.

@@ -27,10 +27,10 @@ type ordersCmd struct {
 	Service      ordersServiceCmd    `cmd:"" help:"Record the status of E911, CNAM, messaging, directory listing or call forwarding."`
 	Comment      ordersCommentCmd    `cmd:"" help:"Add a comment to an order."`
 	Document     ordersDocumentCmd   `cmd:"" help:"Attach a document to an order by URL and hash."`
-	Link         ordersLinkCmd       `cmd:"" help:"Link an order to its carrier order, or to the order it was split from."`
+	Link         ordersLinkCmd       `cmd:"" help:"Link an order to a carrier's order or to its parent order."`
 	PortOut      ordersPortOutCmd    `cmd:"" help:"Record a port-out request and its response deadline."`
 	Refuse       ordersRefuseCmd     `cmd:"" help:"Reject a port-out request."`
-	Release      ordersReleaseCmd    `cmd:"" help:"Approve a port-out request. The two-person rule applies as it does for arming."`
+	Release      ordersReleaseCmd    `cmd:"" help:"Approve a port-out request. Subject to the same two-person rule as arming."`
 	Import       ordersImportCmd     `cmd:"" help:"Import a port order from a carrier, plan a cutover for its FOC date, and keep both in sync."`
 	Delete       ordersDeleteCmd     `cmd:"" help:"Delete an order that was created by mistake, along with its cutovers."`
 }

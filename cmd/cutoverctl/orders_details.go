@@ -46,7 +46,7 @@ func (c *ordersCommentCmd) Run(ctx context.Context, d *desk) error {
 
 type ordersDocumentCmd struct {
 	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Name   string `arg:"" placeholder:"NAME" help:"Document name. Use loa for the LOA; the customer is asked to sign it at the URL."`
+	Name   string `arg:"" placeholder:"NAME" help:"Document name. If it is loa, the customer is asked to sign the LOA at this URL."`
 	URL    string `arg:"" placeholder:"URL" help:"URL of the document. Only the link is stored."`
 	SHA256 string `name:"sha256" xor:"hash" placeholder:"DIGITS" help:"SHA-256 hash of the document, as printed by sha256sum."`
 	File   string `xor:"hash" type:"existingfile" placeholder:"FILE" help:"Compute the hash from this local copy of the document."`
@@ -79,7 +79,7 @@ type ordersServiceCmd struct {
 
 // Help implements kong.HelpProvider.
 func (*ordersServiceCmd) Help() string {
-	return "A port cannot settle until E911 is confirmed, not needed or waived. If you waive it, your name and reason are recorded in the order."
+	return "A port cannot settle until E911 is confirmed, not needed or waived. If you waive E911, your name and reason are recorded in the order."
 }
 
 // Run implements the command.
@@ -96,7 +96,7 @@ type ordersLinkCmd struct {
 	ID         string `name:"id" placeholder:"ID" help:"Carrier's order ID."`
 	SupportKey string `placeholder:"KEY" help:"Reference that the carrier's porting team uses for the order."`
 	URL        string `name:"url" placeholder:"URL" help:"URL of the order in the carrier's portal."`
-	PartOf     string `placeholder:"ORDER" help:"Order that this order was split from."`
+	PartOf     string `placeholder:"ORDER" help:"Parent order that this order was split from."`
 }
 
 // Run implements the command.

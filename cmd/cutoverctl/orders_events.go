@@ -39,7 +39,7 @@ var eventCommands = []eventCommand{
 		"the losing provider has checked the name, address, account number and PIN. A cutover can be armed only after the account is validated", "",
 		`account o-1007 failed --detail "PIN mismatch"`, telling(accountChecked)},
 	{"submit", "Record that the order was submitted or resubmitted.",
-		"you have sent the order (LSR) to the losing provider, including after correcting a rejection", "a signed LOA, and account validation that has not failed",
+		"you have sent the order (LSR) to the losing provider, including after correcting a rejection", "a signed LOA. Account validation must not have failed",
 		`submit o-1007`, telling(submitted)},
 	{"foc", "Record a new or changed FOC date.",
 		"you receive the FOC (firm order commitment). Changing the date cancels a cutover that is armed for the old date", "a submitted order",
@@ -48,19 +48,19 @@ var eventCommands = []eventCommand{
 		"the losing provider rejects the order. After correcting it, run cutoverctl orders submit", "a submitted order",
 		`reject o-1007 --reason "ZIP code mismatch; correct the service address"`, telling(raised(order.Rejection))},
 	{"jeopardy", "Record that the FOC date will be missed.",
-		"a carrier sends a jeopardy notice. This cancels an armed cutover", "numbers that are not activated yet",
+		"a carrier sends a jeopardy notice. This cancels an armed cutover", "that the numbers have not been activated",
 		`jeopardy o-1007 --reason "delayed by one day"`, telling(raised(order.JeopardyOf))},
 	{"conflict", "Record that the port is in conflict at the NPAC.",
-		"the losing provider disputes the port at the NPAC or another registry. This cancels an armed cutover", "numbers that are not activated yet",
+		"the losing provider disputes the port at the NPAC or another registry. This cancels an armed cutover", "that the numbers have not been activated",
 		`conflict o-1007 --side losing --reason "no authorization on file"`, telling(raised(order.ConflictOf))},
 	{"clear", "Clear a jeopardy or conflict.",
 		"the jeopardy or conflict is resolved. You must then arm the cutover again", "an open jeopardy or conflict. To clear a rejection, run cutoverctl orders submit",
 		`clear o-1007 jeopardy --side losing --reason "back on schedule"`, telling(cleared)},
 	{"cancel", "Record a request to cancel the port.",
-		"the customer or a carrier withdraws the order. This cancels an armed cutover", "numbers that are not activated yet. After activation, use the snapback command instead",
+		"the customer or a carrier withdraws the order. This cancels an armed cutover", "that the numbers have not been activated. After activation, use the snapback command instead",
 		`cancel o-1007 --by customer --reason "staying with the current provider"`, telling(wanted("cancel_asked"))},
 	{"uncancel", "Withdraw a cancellation request.",
-		"the port should proceed after all", "a cancellation request that is not confirmed yet",
+		"the port should proceed despite an earlier cancellation request", "an unconfirmed cancellation request",
 		`uncancel o-1007`, telling(plainly("cancel_withdrawn"))},
 	{"cancelled", "Record that the carriers canceled the port.",
 		"the carriers confirm the cancellation", "a recorded cancellation request or an open conflict",
@@ -72,7 +72,7 @@ var eventCommands = []eventCommand{
 		"the port itself must be reversed. To reroute calls only, run cutoverctl rollback", "activated numbers",
 		`snapback o-1007 --reason "ported without authorization"`, telling(wanted("snapback_asked"))},
 	{"advance", "Move an order to a state that has no dedicated command.",
-		"a carrier reports validating, released, cpr_scheduled, ported_out or settled, or to restart a closed order as draft", "a valid transition from the order's current state",
+		"a carrier reports one of these states: validating, released, cpr_scheduled, ported_out or settled. You can also use it to reopen a closed order as a draft", "a valid transition from the order's current state",
 		`advance o-9 ported_out`, telling(advanced)},
 }
 
@@ -325,7 +325,7 @@ type activationFlags struct {
 }
 
 func (*activationFlags) usage() string {
-	return "the activated numbers or ranges if only some are active (one order only)"
+	return "the activated numbers or ranges (only for a partial activation of a single order)"
 }
 
 // take reads the arguments after the first as numbers, unless all of them look like order IDs.

@@ -64,7 +64,7 @@ func drawPortOut(p *paper, r *admin.PortOut) {
 
 type ordersPortOutCmd struct {
 	Order      string   `arg:"" placeholder:"ORDER" help:"ID of the port_out order. It is created if it does not exist."`
-	Carrier    string   `required:"" placeholder:"NAME" help:"Your carrier that received the request, such as telnyx or bandwidth."`
+	Carrier    string   `required:"" placeholder:"NAME" help:"Carrier that received the request, such as telnyx or bandwidth."`
 	Numbers    []string `placeholder:"NUMBERS" help:"Requested numbers and ranges, such as +12025550100,\"+12025550110 - +12025550119\". Required for a new order."`
 	Country    string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 	Gaining    string   `placeholder:"NAME" help:"Gaining provider."`

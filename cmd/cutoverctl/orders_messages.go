@@ -49,7 +49,7 @@ func (c *ordersMessageCmd) Run(ctx context.Context, d *desk) error {
 type ordersStatusLinkCmd struct {
 	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
 	Replace bool   `xor:"change" help:"Create a new link. Any earlier link stops working."`
-	Revoke  bool   `xor:"change" help:"Revoke the link. Later messages have no link until you use --replace."`
+	Revoke  bool   `xor:"change" help:"Revoke the link. Messages omit the link until you use --replace."`
 }
 
 // Run implements the command.
@@ -75,9 +75,9 @@ func (c *ordersStatusLinkCmd) Run(ctx context.Context, d *desk) error {
 		case "revoked":
 			p.line("The link was revoked by %s. To create a new one: cutoverctl orders status-link %s --replace", p.in(plain, l.By), id)
 		case "none":
-			p.line("The first message creates the link. To create it now: cutoverctl orders status-link %s --replace", id)
+			p.line("The link is created when the first message is sent. To create it now: cutoverctl orders status-link %s --replace", id)
 		default:
-			p.line("Status links are off. Set customers.status_page.url in the edge's configuration.")
+			p.line("Status links are disabled. Set customers.status_page.url in the edge's configuration.")
 		}
 	})
 }

@@ -71,7 +71,7 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 		case it.Error != "":
 			fmt.Fprintln(d.Err, printable(c.location(it)+"only partly saved: "+it.Error))
 		case it.Cutover == nil:
-			fmt.Fprintf(d.Err, "%s has no cutover yet. It needs an FOC date; to see the next step: cutoverctl orders show %[1]s\n", printable(it.Order.Order))
+			fmt.Fprintf(d.Err, "%s has no cutover yet. An FOC date is required. To see the next step: cutoverctl orders show %[1]s\n", printable(it.Order.Order))
 		}
 	}
 	if len(ids) == 0 {

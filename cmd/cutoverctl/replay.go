@@ -101,7 +101,7 @@ func (c *replayCmd) running(o *replay.Options) error {
 	if path == "" {
 		if _, err := os.Stat(runningConfig); errors.Is(err, fs.ErrNotExist) {
 			if len(o.Paths) == 0 {
-				return fmt.Errorf("%s does not exist; specify the edge configuration with --edge-config, or the directories that contain its records", runningConfig)
+				return fmt.Errorf("%s does not exist; specify the edge configuration with --edge-config, or pass the record directories as arguments", runningConfig)
 			}
 			if c.NewConfig != "" {
 				return errors.New("--new-config needs the current edge configuration to compare with; specify it with --edge-config")
@@ -150,11 +150,11 @@ func drawReplay(p *paper, r *replay.Result, changed bool) {
 	}
 	if len(r.Today) > 0 || !changed {
 		p.line("")
-		drawGroups(p, r.Today, "would be routed differently today, even without a change", "All calls would be routed as recorded.")
+		drawGroups(p, r.Today, "would be routed differently under the current configuration", "All calls would be routed as recorded.")
 	}
 	if len(r.LeftOut) > 0 {
 		p.line("")
-		p.line("Skipped calls that had no route or were rejected by a limit or the edge's state, because their records are not sufficient to replay them:")
+		p.line("These calls were skipped because their records lack the data to replay them (no route, or rejected by a limit or the edge's state):")
 	}
 	for _, because := range slices.Sorted(maps.Keys(r.LeftOut)) {
 		p.line("  %s  %s", because, count(r.LeftOut[because], "call"))

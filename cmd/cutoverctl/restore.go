@@ -114,7 +114,7 @@ func (r *restoring) drawPlan(p *paper) {
 			case turn.At.After(now) && next == "":
 				next = turn.Authority.String() + " at " + instant(turn.At)
 			case turn.At.After(r.b.At) && !turn.At.After(now):
-				passed = cell{"the flip at " + instant(turn.At) + " has passed since the backup and will be applied; if it was canceled or moved after the backup, run: cutoverctl rollback " + string(live.ID), wary}
+				passed = cell{"the flip at " + instant(turn.At) + " is now in the past and will be applied. If it was canceled or moved after the backup, run: cutoverctl rollback " + string(live.ID), wary}
 			}
 		}
 		rows = append(rows, []any{live.ID, live.Count, live.At(now), next, passed})

@@ -75,7 +75,7 @@ func (o overview) draw(p *paper) {
 		p.line("%s", p.in(wary, r.Because+": "+orElse(r.Detail, "no detail")))
 	}
 	for _, c := range o.UnknownCallers {
-		p.line("%s", p.in(wary, "unknown_caller: "+c.Source+" matches no trunk, so its calls are not accepted; if it is your carrier, run cutoverctl limits for the trunk entry to add"))
+		p.line("%s", p.in(wary, "unknown_caller: "+c.Source+" matches no trunk, so its calls are not accepted. If this is your carrier, run cutoverctl limits to see which trunk entry to add"))
 	}
 	for i := range o.Leaving {
 		p.line("%s", p.in(bad, "port-out: "+o.Leaving[i].PortOut.Says))

@@ -32,7 +32,7 @@ func drawChain(p *paper, x *admin.Chain) {
 	state := cell{"ready", good}
 	switch {
 	case x.Empty:
-		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"the first start\"", wary}
+		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"initial setup\"", wary}
 	case !x.Recovered:
 		state = cell{"not recovered; cutovers cannot be changed", bad}
 	}
@@ -69,7 +69,7 @@ func (c *storeInitCmd) Run(ctx context.Context, d *desk) error {
 	if !c.Yes && x.Committed != nil {
 		drawChain(d.paper(d.Err, x), &x)
 	}
-	if err := d.sure(c.Yes, "Initialize Redis? Do this only for a new site. If Redis lost its data, initializing it can make edges route the same number differently."); err != nil {
+	if err := d.sure(c.Yes, "Initialize Redis? Do this only for a new site. Initializing after data loss can cause edges to route the same number differently."); err != nil {
 		return err
 	}
 	if x, err = edge.InitChain(ctx, admin.Starting{Reason: c.Reason, Confirm: true}); err != nil {

@@ -68,7 +68,7 @@ const (
 func (testcallCmd) Help() string {
 	return `Calls NUMBER through an edge as a carrier trunk would. Once the call is answered, it plays a test tone with a unique
 marker every second, sends the --dtmf digits and hangs up. It reports who answered, the setup time and the audio quality in
-both directions. Outbound audio is measured only if the far end sends RTCP or echoes it.
+both directions. Outbound audio is measured only if the far end sends RTCP or echoes the tone.
 
 This host must be listed in a trunk's sources (trunks[].sources). The routing decision is shown if that trunk has
 trust.diagnostics, or if you provide a token for the admin API (--token and --edge).
@@ -86,7 +86,7 @@ Exit codes:
   3  edge unreachable or not responding
   6  call connected but failed an audio check
 
-With --count, the exit code is that of the worst call: 3, then 1, then 6.`
+With --count, the most severe exit code is returned: 3, then 1, then 6.`
 }
 
 // Run implements the command.

@@ -34,7 +34,7 @@ type RestoreOf struct {
 
 // RestorePlan is what a restore would do to the chain of the store as it is now.
 type RestorePlan struct {
-	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an earlier restore of this backup is continued."`
+	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an interrupted restore of this backup continues."`
 	Says  string `json:"says" doc:"A human-readable summary."`
 }
 
@@ -70,13 +70,13 @@ type RestoringDocument struct {
 	Kind     string `json:"kind" example:"orders"`
 	ID       string `json:"id"`
 	Bytes    []byte `json:"bytes"`
-	Revision uint64 `json:"revision,omitempty" doc:"The revision that the document had. If omitted, it counts as edited now."`
+	Revision uint64 `json:"revision,omitempty" doc:"The document's revision in the backup. If omitted, the document is treated as newly edited."`
 }
 
 // RestoredDocuments counts them.
 type RestoredDocuments struct {
 	Written int `json:"written"`
-	Kept    int `json:"kept" doc:"Documents skipped because Redis already has one with the same ID."`
+	Kept    int `json:"kept" doc:"Documents skipped because their ID already exists in Redis."`
 }
 
 // Bounds of a part of a backup.

@@ -18,7 +18,7 @@ const MaxBatch = 500
 
 // BatchAction is the part that a preview and its batch have in common.
 type BatchAction struct {
-	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately."`
+	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately."`
 	At     string `json:"at,omitempty" maxLength:"100" doc:"The new time for move and reschedule. For reschedule the default is the FOC date." example:"22:00 America/Chicago"`
 }
 
@@ -39,8 +39,8 @@ type PreviewItem struct {
 	Proposal
 	Customer string    `json:"customer_assignment,omitempty"`
 	Details  []string  `json:"details,omitempty" doc:"Important details to show with a summary, such as an automatic rollback or accepted warnings."`
-	Warnings []Finding `json:"warnings,omitempty" doc:"Lint warnings that a request must accept."`
-	Arms     bool      `json:"arms,omitempty" doc:"The request or approval also arms the cutover."`
+	Warnings []Finding `json:"warnings,omitempty" doc:"Lint warnings that must be accepted to request approval."`
+	Arms     bool      `json:"arms,omitempty" doc:"Whether the action also arms the cutover."`
 }
 
 // Batch is an action on previewed cutovers.
@@ -55,7 +55,7 @@ type Batch struct {
 type BatchItem struct {
 	Cutover  string   `json:"cutover" minLength:"1" maxLength:"128"`
 	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest from the preview. The item fails if the cutover has changed since then."`
-	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"Names of the warnings that a request accepts."`
+	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"The warnings to accept, by name. Applies to the request action."`
 }
 
 // BatchReport is the outcome of a Batch.
@@ -75,7 +75,7 @@ type BatchResult struct {
 // Switch asks to move numbers to a side without a port.
 type Switch struct {
 	Numbers  []string `json:"numbers,omitempty" maxItems:"100000" doc:"Phone numbers and number ranges."`
-	Customer string   `json:"customer,omitempty" maxLength:"256" doc:"Adds all numbers of this customer."`
+	Customer string   `json:"customer,omitempty" maxLength:"256" doc:"Include all of this customer's numbers."`
 	To       string   `json:"to" enum:"speakops,legacy"`
 	At       string   `json:"at,omitempty" maxLength:"100" doc:"When to switch. Default: as soon as the cutover is armed." example:"22:00 America/Chicago"`
 	Reason   string   `json:"reason" minLength:"1" maxLength:"256"`

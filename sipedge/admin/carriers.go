@@ -20,7 +20,7 @@ type OrderImport struct {
 	From           string `json:"from" minLength:"3" maxLength:"128" doc:"The order to import, as CARRIER:ORDER. CARRIER is an account name from carriers.accounts, and ORDER is the carrier's order ID." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
 	Order          string `json:"order,omitempty" maxLength:"64" doc:"The ID for the new order, or the ID of an existing order to link to the carrier's order. Default: CARRIER-ORDER." example:"o-1007"`
 	Customer       string `json:"customer_assignment,omitempty" maxLength:"256" doc:"The customer. Default: the value in the number records, or else the customer reference on the carrier's order."`
-	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"The losing provider. Default: the value in the number records, or else the one reported by the carrier."`
+	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"The losing provider. Default: the value in the number records, or else the provider reported by the carrier."`
 	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Create missing number records. Numbers that have not ported yet are routed to the legacy side."`
 	TakeNumbers    bool   `json:"take_numbers,omitempty" doc:"Replace the numbers of an existing order with the carrier's current list. This invalidates approvals for the old list."`
 	Bulk           bool   `json:"bulk,omitempty" doc:"Marks the request as part of a bulk import. The order is rejected if any of its numbers is in another open order, and an unknown losing provider is allowed."`
@@ -32,14 +32,14 @@ type CarrierOrder struct {
 	Carrier    string         `json:"carrier" example:"telnyx"`
 	ID         string         `json:"id" doc:"The carrier's order ID."`
 	SupportKey string         `json:"support_key,omitempty" doc:"The reference number to give the carrier's porting team."`
-	Parent     string         `json:"parent,omitempty" doc:"The order or group that this one was split from."`
-	Others     []string       `json:"others,omitempty" doc:"Other orders that the carrier created from the same submission and that have not been imported."`
+	Parent     string         `json:"parent,omitempty" doc:"The parent order or group that this order was split from."`
+	Others     []string       `json:"others,omitempty" doc:"Related carrier orders from the same submission that have not been imported."`
 	Status     string         `json:"status,omitempty" doc:"The status reported by the carrier." example:"foc-date-confirmed"`
 	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the status was last fetched from the carrier."`
 	Problem    string         `json:"problem,omitempty" doc:"Why the local order is out of sync with the carrier's order."`
 	Binding    *order.Binding `json:"binding,omitempty" doc:"The SIP connections to which the carrier will deliver calls. Omitted if the carrier does not report them."`
 
-	UnknownFields []string `json:"unknown_fields,omitempty" doc:"Fields in the carrier's response that its specification does not list. They are ignored."`
+	UnknownFields []string `json:"unknown_fields,omitempty" doc:"Undocumented fields in the carrier's response. They are ignored."`
 }
 
 // CarriersBy takes over port orders from carriers.

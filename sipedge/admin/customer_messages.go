@@ -22,7 +22,7 @@ type CustomerMessenger interface {
 // MessagePreview is a message as the customer would receive it now.
 type MessagePreview struct {
 	Message  string   `json:"message" enum:"sign,submitted,date,refused,done"`
-	Current  bool     `json:"current" doc:"The message describes the order's current state, so it can be resent."`
+	Current  bool     `json:"current" doc:"Whether the message describes the order's current state. Only the current message can be resent."`
 	To       string   `json:"to,omitempty" example:"ann@example.com"`
 	Name     string   `json:"name,omitempty" example:"Ann Lee"`
 	Channels []string `json:"channels,omitempty" doc:"The configured channels that can reach this contact: email, webhook."`
@@ -38,10 +38,10 @@ type MessageResend struct {
 
 // StatusLink is the link to the customer's status page for one order.
 type StatusLink struct {
-	State string     `json:"state" enum:"off,none,active,revoked" doc:"off: customers.status_page.url is not set; none: the first message creates the link."`
-	URL   string     `json:"url,omitempty" doc:"Only while active. Anyone who has it can view the page."`
-	By    string     `json:"by,omitempty" doc:"The operator who created or revoked it. Absent if it was created automatically."`
-	At    *time.Time `json:"at,omitempty" doc:"When it was created or revoked."`
+	State string     `json:"state" enum:"off,none,active,revoked" doc:"The state of the link. off: customers.status_page.url is not set. none: the link will be created when the first message is sent."`
+	URL   string     `json:"url,omitempty" doc:"The status page URL, if the link is active. Anyone with the URL can view the page."`
+	By    string     `json:"by,omitempty" doc:"The operator who created or revoked the link. Omitted if the link was created automatically."`
+	At    *time.Time `json:"at,omitempty" doc:"When the link was created or revoked."`
 }
 
 type messageQuery struct {
@@ -74,7 +74,7 @@ func CustomerMessagesBy(m CustomerMessenger) Resource {
 				return m.ReplaceStatusLink(ctx, Asker(ctx), in.Order)
 			})
 		handle(a, Op{ID: "revoke-status-link", Method: http.MethodPost, Path: link + "/revoke", Tag: "orders", Errors: []int{404, 503},
-			Summary: "Revoke the link to the customer's status page", Text: "Later messages have no link until a new one is created."},
+			Summary: "Revoke the link to the customer's status page", Text: "Messages omit the link until a new link is created."},
 			func(ctx context.Context, in *OrderPath) (StatusLink, error) {
 				return m.RevokeStatusLink(ctx, Asker(ctx), in.Order)
 			})

@@ -23,7 +23,7 @@ type CutoverCalls struct {
 	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side, excluding routing exceptions such as rescues."`
 	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
 	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
-	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Omitted seconds are unchanged, and an empty notable list is unchanged."`
+	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Omitted seconds are unchanged, and an empty notable field means that the list is unchanged."`
 }
 
 // SideCall is a call that a side got.
@@ -49,7 +49,7 @@ type CallSecond struct {
 	Rescued  int       `json:"rescued,omitempty" doc:"Calls that were sent to this side because the other side failed."`
 	OneWay   int       `json:"one_way,omitempty" doc:"Calls with one-way audio. Detected only when the edge relays the media."`
 	Short    int       `json:"short,omitempty" doc:"Answered calls that ended within five seconds."`
-	Repeated int       `json:"repeated,omitempty" doc:"Failed, one-way and short calls in which the same caller had tried the same number in the previous ten minutes."`
+	Repeated int       `json:"repeated,omitempty" doc:"Failed, one-way and short calls that were repeat attempts from the same caller to the same number within ten minutes."`
 }
 
 // NotableCall is a call that somebody will want to look at.

@@ -31,7 +31,7 @@ type Cutover struct {
 	Zone      string       `json:"zone,omitempty" doc:"The time zone in which the cutover's times were entered." example:"America/Chicago"`
 	Return    *time.Time   `json:"rollback_until,omitempty" doc:"The planned end of the rollback window. The old side stays available until then."`
 	Holder    string       `json:"routing_authority" doc:"The side that the numbers are currently routed to."`
-	Steps     []StepOf     `json:"steps" nullable:"false" doc:"The committed routing timeline: which side receives calls from each point in time."`
+	Steps     []StepOf     `json:"steps" nullable:"false" doc:"The committed routing timeline: which side receives calls, and starting when."`
 	Plan      uint64       `json:"plan_revision" doc:"The plan's version, incremented on every edit."`
 	Author    string       `json:"author" doc:"The operator who last edited the plan. A different person must approve it."`
 	Approvals []Approval   `json:"approvals,omitempty"`
@@ -57,7 +57,7 @@ type Next struct {
 type Watch struct {
 	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, but too few to be conclusive. The finding is never works while this is set."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, but too few to be conclusive. While this is set, the finding field never has the value works."`
 	Over     bool         `json:"over,omitempty" doc:"Monitoring has ended, so the finding may be out of date."`
 	Since    time.Time    `json:"since" doc:"When this finding was first reported."`
 	Judged   time.Time    `json:"judged" doc:"When the statistics were collected."`

@@ -56,7 +56,7 @@ type Changed struct {
 	Revision RevisionRef `json:"revision"`
 	Says     string      `json:"says" doc:"A human-readable summary."`
 	Missing  []Missing   `json:"missing,omitempty" doc:"Edges that have not acknowledged the change."`
-	Retry    bool        `json:"retry,omitempty" doc:"True if the change was aborted for a reason that the fleet resolves automatically, so that the same request can succeed within a minute."`
+	Retry    bool        `json:"retry,omitempty" doc:"True if the change was aborted because of a transient problem. Retrying the request may succeed within a minute."`
 	Replicas string      `json:"replicas,omitempty" doc:"How many Redis replicas have the change, such as 1 of 2."`
 }
 
@@ -82,7 +82,7 @@ type Rehearsal struct {
 // RehearsalStage is one edge's part.
 type RehearsalStage struct {
 	Edge   string   `json:"edge"`
-	Right  int      `json:"right" doc:"How many routing decisions matched the plan. Each number is checked one second before, at, and one second after the flip."`
+	Right  int      `json:"right" doc:"How many routing decisions matched the plan. Each number is checked at the flip time and one second before and after it."`
 	Wrong  int      `json:"wrong"`
 	Probes []string `json:"probes,omitempty" doc:"Gateways that did not respond to a probe."`
 	Calls  []string `json:"calls,omitempty" doc:"The results of the test calls."`
@@ -116,7 +116,7 @@ func CutoversBy(d CutoverDesk) Resource {
 			sentences(r.Lint.Zone, each(r.Failures)...)
 			return r, err
 		})
-		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. The author of the plan cannot approve it. An approval is valid for one use, until it expires or the plan is edited. A rollback can be approved before the flip.")
+		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. The author of the plan cannot approve it. An approval can be used once and is valid until it expires or the plan is edited. A rollback can be approved before the flip.")
 		approve.Role = Approver
 		handle(a, approve, func(ctx context.Context, in *changing[Approving]) (Cutover, error) {
 			c, err := d.Approve(ctx, Asker(ctx), in.Cutover, in.Body)

@@ -16,7 +16,7 @@ type Emergencies interface {
 // EmergencyTargets are the numbers that a request applies to, and the reason for it.
 type EmergencyTargets struct {
 	ID       string   `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9_-]*$" doc:"Identifies the request. Use the same ID to send one request to several edges. Generated if omitted."`
-	Cutovers []string `json:"cutovers,omitempty" maxItems:"200" doc:"Armed or flipped cutovers whose numbers to include."`
+	Cutovers []string `json:"cutovers,omitempty" maxItems:"200" doc:"Armed or flipped cutovers. All of their numbers are included."`
 	Numbers  []string `json:"numbers,omitempty" maxItems:"1000" doc:"Phone numbers or ranges in E.164 format, up to 1,000 numbers."`
 	Reason   string   `json:"reason" minLength:"1" maxLength:"256"`
 }
@@ -25,16 +25,16 @@ type EmergencyTargets struct {
 type EmergencyRequest struct {
 	EmergencyTargets
 	To  string `json:"to" enum:"legacy,speakops"`
-	For string `json:"for" example:"1h" doc:"How long the switch lasts: at most 24h, and at most cutover.override_max."`
+	For string `json:"for" example:"1h" doc:"How long the switch lasts, up to 24h or cutover.override_max, whichever is shorter."`
 }
 
 // EmergencySwitch is an emergency switch.
 type EmergencySwitch struct {
 	ID       string    `json:"id"`
-	To       string    `json:"to" enum:"legacy,speakops,none" doc:"The value none ends earlier switches."`
+	To       string    `json:"to" enum:"legacy,speakops,none" doc:"The side that calls are routed to. The value none ends earlier switches."`
 	Cutovers []string  `json:"cutovers,omitempty"`
-	Count    int       `json:"count" doc:"How many numbers it applies to."`
-	Numbers  []string  `json:"numbers" nullable:"false" doc:"The first 1,000 of them."`
+	Count    int       `json:"count" doc:"How many numbers the switch applies to."`
+	Numbers  []string  `json:"numbers" nullable:"false" doc:"The affected numbers, limited to the first 1,000."`
 	From     time.Time `json:"from"`
 	Until    time.Time `json:"until"`
 	By       string    `json:"by"`
@@ -44,15 +44,15 @@ type EmergencySwitch struct {
 // EmergencyResult is what an emergency request achieved.
 type EmergencyResult struct {
 	Switch  EmergencySwitch   `json:"switch"`
-	Edges   []EmergencyEdge   `json:"edges" nullable:"false" doc:"The edge that responded, then the other edges that it knows."`
-	Skipped map[string]string `json:"skipped,omitempty" doc:"Numbers that cannot be routed to that side, each with the reason code. Their routing is unchanged."`
+	Edges   []EmergencyEdge   `json:"edges" nullable:"false" doc:"The responding edge, followed by its known peers."`
+	Skipped map[string]string `json:"skipped,omitempty" doc:"Numbers that cannot be routed to that side, each with a reason code. Their routing is unchanged."`
 }
 
 // EmergencyEdge is whether an edge has applied an emergency request.
 type EmergencyEdge struct {
 	Edge    string `json:"edge" example:"edge-1"`
 	Reached bool   `json:"reached"`
-	Problem string `json:"problem,omitempty" doc:"Why it was not reached, or why the switch would not survive a restart there."`
+	Problem string `json:"problem,omitempty" doc:"Why the edge was not reached, or why the switch would be lost if the edge restarted."`
 }
 
 // EmergencyList is the emergency switches in effect on one edge.
@@ -70,12 +70,12 @@ func EmergenciesBy(e Emergencies) Resource {
 			func(page []EmergencySwitch, p Paging) EmergencyList { return EmergencyList{page, p} })
 		handle(a, Op{ID: "start-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency", Tag: "fleet", Errors: []int{404, 409, 422},
 			Summary: "Route numbers to one side immediately, without Redis",
-			Text:    "The edge applies the switch and passes it to the other edges directly. It is not an atomic flip: check the response for edges that were not reached."},
+			Text:    "The edge applies the switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached."},
 			func(ctx context.Context, in *struct{ Body EmergencyRequest }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "end-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency/end", Tag: "fleet", Errors: []int{404, 409, 422},
-			Summary: "End the emergency switch for numbers before it expires"},
+			Summary: "End an emergency switch early for the specified numbers"},
 			func(ctx context.Context, in *struct{ Body EmergencyTargets }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), EmergencyRequest{EmergencyTargets: in.Body})
 			})

@@ -36,7 +36,7 @@ type Explanation struct {
 	Authority    string         `json:"routing_authority,omitempty"`
 	Because      string         `json:"because"`
 	Route        string         `json:"route,omitempty"`
-	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI from the record that is called instead of the public number."`
+	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI to call instead of the public number, as set in the number record."`
 	Gateways     []string       `json:"gateways,omitempty" doc:"The gateways, in the order in which they are tried."`
 	Until        *time.Time     `json:"until,omitempty" doc:"When a held call will be routed."`
 	Intent       string         `json:"intent,omitempty"`

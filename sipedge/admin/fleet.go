@@ -27,7 +27,7 @@ type FleetEdge struct {
 	Ready      bool        `json:"ready"`
 	Because    string      `json:"because,omitempty" doc:"Why the edge is not ready."`
 	Standby    bool        `json:"standby,omitempty" doc:"True if the edge stopped cleanly and has not rejoined the fleet since."`
-	Disk       string      `json:"disk,omitempty" doc:"The problem with its data directory, if there is one."`
+	Disk       string      `json:"disk,omitempty" doc:"The problem with the edge's data directory, if any."`
 	Heartbeat  *time.Time  `json:"heartbeat,omitempty"`
 	Admin      string      `json:"admin,omitempty" doc:"The address of the edge's admin API." example:"127.0.0.1:8080"`
 	ClockError float64     `json:"clock_error_seconds"`
@@ -55,7 +55,7 @@ type SideCalls struct {
 // Chain is where the store's chain of revisions stands.
 type Chain struct {
 	Recovered  bool         `json:"recovered" doc:"Whether recovery is complete. No changes can be committed until it is."`
-	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason REASON."`
+	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason \"initial setup\"."`
 	Generation string       `json:"generation,omitempty"`
 	Now        time.Time    `json:"now" doc:"The current Redis time."`
 	Committed  *RevisionRef `json:"committed,omitempty"`
@@ -80,7 +80,7 @@ type DeclaringOff struct {
 // Starting is a person's word about a store.
 type Starting struct {
 	Reason  string `json:"reason" minLength:"1" maxLength:"256"`
-	Confirm bool   `json:"confirm" doc:"Set to true to confirm that there is no existing chain that should be restored to this Redis."`
+	Confirm bool   `json:"confirm" doc:"Set to true to confirm that this Redis has no previous revision chain to restore."`
 }
 
 // DeclaredOff says that the word was taken.

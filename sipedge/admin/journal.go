@@ -47,8 +47,8 @@ type JournalVerdict struct {
 	Head        string   `json:"head,omitempty"`
 	HeadHash    string   `json:"head_hash,omitempty"`
 	Breaks      []string `json:"breaks" nullable:"false" doc:"Places where the journal was altered or entries are missing."`
-	Gaps        []string `json:"gaps,omitempty" doc:"Places where Redis lost the journal and a new one began."`
-	Lost        []string `json:"lost" nullable:"false" doc:"Entries that edges had seen but that were lost in a Redis failover."`
+	Gaps        []string `json:"gaps,omitempty" doc:"Points at which Redis lost the journal and a new journal was started."`
+	Lost        []string `json:"lost" nullable:"false" doc:"Entries that were lost in a Redis failover after edges had read them."`
 }
 
 type journalIn struct {

@@ -54,7 +54,7 @@ type OffenderLister interface{ WorstOffenders() []Offender }
 type Offender struct {
 	Source  string    `json:"source" example:"198.51.100.7"`
 	Count   uint64    `json:"count" doc:"The number of messages and connections received."`
-	Scans   uint64    `json:"scans" doc:"How many of them came from known SIP scanners."`
+	Scans   uint64    `json:"scans" doc:"The number of messages and connections from known SIP scanners."`
 	First   time.Time `json:"first"`
 	Last    time.Time `json:"last"`
 	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call."`
@@ -89,7 +89,7 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources and the latest to attempt a call; the edge ignores their traffic"},
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources and those that recently attempted a call; their traffic is ignored"},
 			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
 			func(x *Offender) string { return x.Source },
 			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })

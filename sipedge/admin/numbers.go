@@ -42,8 +42,8 @@ type NumberRecord struct {
 	LRN                    string     `json:"lrn,omitempty"`
 	LegacyRoute            string     `json:"legacy_route,omitempty"`
 	SpeakOpsRoute          string     `json:"speakops_route,omitempty"`
-	LegacyDestination      string     `json:"legacy_destination,omitempty" doc:"The E.164 number or SIP URI that the legacy side calls."`
-	SpeakOpsDestination    string     `json:"speakops_destination,omitempty" doc:"The E.164 number or SIP URI that the SpeakOps side calls."`
+	LegacyDestination      string     `json:"legacy_destination,omitempty" doc:"The destination on the legacy side: an E.164 number or SIP URI."`
+	SpeakOpsDestination    string     `json:"speakops_destination,omitempty" doc:"The destination on the SpeakOps side: an E.164 number or SIP URI."`
 	Override               string     `json:"override,omitempty" enum:"force_legacy,force_speakops,block"`
 	OverrideFrom           *time.Time `json:"override_from,omitempty"`
 	OverrideUntil          *time.Time `json:"override_until,omitempty"`
@@ -83,7 +83,7 @@ type NumberPage struct {
 
 // NumberChange sets fields of a record; those it does not name stay.
 type NumberChange struct {
-	Fields map[string]string `json:"fields" doc:"The fields to set, by name. An empty value clears a field. routing_authority is required for a new number and cannot be changed here for an existing one; use a cutover instead." example:"{\"legacy_route\":\"old\"}"`
+	Fields map[string]string `json:"fields" doc:"The fields to set, by name. An empty value clears a field. routing_authority is required for a new number. To change it for an existing number, use a cutover." example:"{\"legacy_route\":\"old\"}"`
 	DryRun bool              `json:"dry_run,omitempty" doc:"Preview the change without applying it."`
 	Reason string            `json:"reason,omitempty" maxLength:"256" doc:"The reason to record in the number's history and the journal."`
 }
@@ -161,7 +161,7 @@ func (s *numbers) writer() error {
 }
 
 func notAWriter() error {
-	return NewProblem(http.StatusForbidden, "not_a_writer", "this edge cannot read or write number records directly in Redis because redis.writer is not configured; use an edge that has it, or run `sipedge numbers`")
+	return NewProblem(http.StatusForbidden, "not_a_writer", "this edge cannot read or write number records directly in Redis because redis.writer is not configured; use an edge that has this setting, or run `sipedge numbers`")
 }
 
 func (s *numbers) get(ctx context.Context, in *numberQuery) (r NumberRecord, err error) {

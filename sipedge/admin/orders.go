@@ -47,7 +47,7 @@ type Order struct {
 	Details            *order.Details   `json:"details,omitempty" doc:"Additional details from operators and carriers. Included only when a single order is requested."`
 	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from this one."`
 	Messages           []OrderMessage   `json:"messages,omitempty" doc:"Sent and pending messages to the customer."`
-	Notices            []Notice         `json:"notices,omitempty" doc:"Side effects of the request and limitations of the order. Included only when a single order is requested."`
+	Notices            []Notice         `json:"notices,omitempty" doc:"Notices about the request's side effects and the order's limitations. Included only when a single order is requested."`
 	Document           json.RawMessage  `json:"document,omitempty" doc:"The full order document. Included only when a single order is requested."`
 }
 
@@ -79,7 +79,7 @@ type PlanDefaulter interface{ PlanDefaults() PlanDefaults }
 
 // PlanDefaults are the values that an order file takes from the edge's configuration.
 type PlanDefaults struct {
-	Country string `json:"country,omitempty" example:"US" doc:"The default_country of the trunks, if they all use the same one."`
+	Country string `json:"country,omitempty" example:"US" doc:"The default_country setting, if it is the same on all trunks."`
 }
 
 // Values of Planned.Result.
@@ -150,7 +150,7 @@ func OrdersBy(d OrderDesk) Resource {
 		})
 		handle(a, Op{ID: "tell-order", Method: http.MethodPost, Path: "/v1/orders/{order}/events", Tag: "orders", Errors: []int{404, 409, 422, 503}, MaxBody: maxPlan,
 			Summary: "Record an order event, such as an FOC, exception, activation or cancellation",
-			Text:    "An event that suspends the port first cancels the order's armed cutover. The order shows the cancellation as pending until every edge has confirmed it."},
+			Text:    "If the event suspends the port, the order's armed cutover is canceled first. The order shows the cancellation as pending until every edge has confirmed it."},
 			func(ctx context.Context, in *orderEvent) (Order, error) {
 				return d.Tell(ctx, Asker(ctx), in.Order, in.Body)
 			})

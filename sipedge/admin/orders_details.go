@@ -24,7 +24,7 @@ type OrderMessage struct {
 	Due     *time.Time `json:"due,omitempty" doc:"The port date given in the message."`
 	Tries   int        `json:"tries"`
 	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried while the state is waiting."`
-	Channel string     `json:"channel,omitempty" enum:"email,webhook" doc:"Each channel has its own entry for a message."`
+	Channel string     `json:"channel,omitempty" enum:"email,webhook" doc:"The delivery channel. A message has one entry per channel."`
 	By      string     `json:"by,omitempty" doc:"The operator who resent the message."`
 }
 

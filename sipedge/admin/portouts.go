@@ -30,7 +30,7 @@ type PortOut struct {
 	Reason     string     `json:"reason,omitempty" doc:"The reason for the rejection."`
 	Failed     string     `json:"failed,omitempty" doc:"Why the carrier did not accept the last response."`
 	Says       string     `json:"says" doc:"A human-readable status and next step."`
-	Reasons    []string   `json:"reasons,omitempty" doc:"The rejection reasons that the carrier accepts. Included only when a single order is requested and it has not been rejected."`
+	Reasons    []string   `json:"reasons,omitempty" doc:"The rejection reasons that the carrier accepts. Included only when a single order is requested and the port-out has not been rejected."`
 
 	Review *PortOutReview `json:"review,omitempty" doc:"The submitted data, compared with the customer record. Included only for requests reported by a carrier."`
 }

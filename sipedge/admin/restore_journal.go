@@ -13,15 +13,15 @@ type JournalRestorer interface {
 
 // RestoringJournal is a page of a backup's journal. Pages are sent in order.
 type RestoringJournal struct {
-	Entries []json.RawMessage `json:"entries" doc:"Journal entries as the backup has them, oldest first."`
+	Entries []json.RawMessage `json:"entries" doc:"Journal entries exactly as stored in the backup, oldest first."`
 	Head    string            `json:"head" maxLength:"128" doc:"The ID and hash of the backup's last entry, separated by a space."`
 	First   bool              `json:"first,omitempty" doc:"True for the first page."`
-	Last    bool              `json:"last,omitempty" doc:"True for the last page. No entry is visible before it."`
+	Last    bool              `json:"last,omitempty" doc:"True for the last page. Restored entries become visible only after this page is received."`
 }
 
 // RestoredJournal is the response to a page.
 type RestoredJournal struct {
-	Needed bool `json:"needed" doc:"False if Redis has not lost the backup's journal. Send no more pages then."`
+	Needed bool `json:"needed" doc:"Whether the journal needs to be restored. If false, Redis still has the journal and no more pages should be sent."`
 }
 
 // JournalRestoredBy serves the restore of the journal.

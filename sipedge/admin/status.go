@@ -22,7 +22,7 @@ type Status struct {
 	Calls []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`
 
 	Numbers       int     `json:"numbers"`
-	TableAge      float64 `json:"table_age_seconds" doc:"The time since the number table was last synced with Redis. A value of one year means that it has never synced."`
+	TableAge      float64 `json:"table_age_seconds" doc:"The time since the number table was last synced with Redis. A value of one year means that the table has never been synced."`
 	ClockError    float64 `json:"clock_error_seconds" doc:"The maximum error, in either direction, of this edge's estimate of Redis time."`
 	RecordsLost   uint64  `json:"records_lost"`
 	RecordsFailed string  `json:"records_error,omitempty" doc:"Why call records cannot currently be written."`

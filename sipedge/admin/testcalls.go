@@ -26,7 +26,7 @@ type TestCall struct {
 	Gateway      string   `json:"gateway,omitempty"`
 	Because      string   `json:"because,omitempty"`
 	Heard        bool     `json:"heard" doc:"Whether audio other than silence was received from the far end."`
-	Call         string   `json:"call,omitempty" doc:"The call's ID, for getting its ladder."`
+	Call         string   `json:"call,omitempty" doc:"The call's ID. Use it to get the SIP ladder."`
 	SetupMS      int64    `json:"setup_ms" doc:"The time from the INVITE to the final response, in milliseconds."`
 	Problems     []string `json:"problems" nullable:"false" doc:"Problems detected during the call."`
 }

@@ -55,7 +55,7 @@ func (svc *Service) plan(ctx context.Context, of admin.RestoreOf) (plan admin.Re
 		return plan, rev, s, err
 	}
 	if why := known(&s, beats); why != "" {
-		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "cannot restore yet: the edges may recover a newer cutover state than the backup has: %s", why)
+		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "cannot restore yet: the edges may recover a cutover state that is newer than the backup (%s)", why)
 	}
 	there := false
 	if s.Recovered {
@@ -120,7 +120,7 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 func (svc *Service) keepChain(beats []runner.Beat, s *ledger.Status) (admin.RestorePlan, error) {
 	for i := range beats {
 		if b := &beats[i]; b.Numbers > svc.o.Table.Len() && s.Now.Sub(b.At) < runner.Missing {
-			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers that are newer than the backup, and this edge has %d; run cutoverctl numbers reapply on that edge, then restore through it", b.Edge, b.Numbers, svc.o.Table.Len())
+			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers that are newer than the backup, but this edge has only %d; run cutoverctl numbers reapply on that edge, then run the restore there", b.Edge, b.Numbers, svc.o.Table.Len())
 		}
 	}
 	return admin.RestorePlan{Chain: kept, Says: "The edges still have the latest cutover state, orders and plans. These are kept, and only missing numbers will be added."}, nil
@@ -227,7 +227,7 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 	for _, m := range waits {
 		i := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == m })
 		if i < 0 || s.Now.Sub(beats[i].At) > runner.Missing {
-			return admin.NewProblem(http.StatusConflict, "edge_missing", "%s is not responding and may still be carrying calls; start it, or if it is permanently stopped, run: %s", m, m.OffCommand())
+			return admin.NewProblem(http.StatusConflict, "edge_missing", "%s is not responding and may still be handling calls; start it, or if it is permanently stopped, run: %s", m, m.OffCommand())
 		}
 	}
 	for _, m := range waits {
@@ -240,7 +240,7 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 	for len(waits) > 0 {
 		select {
 		case <-ctx.Done():
-			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s has not released the cutover state that is being replaced; check its log or stop it, then restore again", waits[0])
+			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s has not released the old cutover state; check its log or stop it, then restore again", waits[0])
 		case <-time.After(100 * time.Millisecond):
 		}
 		if beats, err = svc.o.Runner.Fleet(ctx); err != nil {

@@ -12,7 +12,7 @@ type Flags struct {
 	Country  string   `group:"Input format" placeholder:"US" help:"Two-letter country code for numbers in national format."`
 	Map      []string `group:"Input format" sep:"none" placeholder:"COLUMN=FIELD" help:"Map a column of the file to a field. Leave FIELD empty to ignore the column. Can be repeated."`
 	Encoding string   `group:"Input format" placeholder:"NAME" help:"Character encoding if the file is not UTF-8, such as windows-1252."`
-	Sheet    string   `group:"Input format" placeholder:"NAME" help:"Worksheet to read if the workbook has several with numbers."`
+	Sheet    string   `group:"Input format" placeholder:"NAME" help:"Worksheet to read if more than one contains phone numbers."`
 }
 
 // Reader reads a file as the flags say.

@@ -83,7 +83,7 @@ port-14045550100 Gamma North 11 full`},
 		"time of day": {text: "TN,FOC\n2025550100,4/3/2026\n", flags: with(func(f *Flags) { f.DateOrder, f.FOCTime, f.At = "dmy", "9am", "09:15" }),
 			want: "port-12025550100 acme north 1 full validated foc 2026-03-04T15:00:00Z flip 2026-03-04T15:15:00Z"},
 
-		"conflict":     {text: "TN,BTN,FOC\n2025550100,2025550100,3/4/2026\n2025550101,2025550100,3/5/2026\n", want: `s:3: foc_date: found "3/5/2026", expected "3/4/2026" as on line 2 of the same order; to split it, add an Order ID column`},
+		"conflict":     {text: "TN,BTN,FOC\n2025550100,2025550100,3/4/2026\n2025550101,2025550100,3/5/2026\n", want: `s:3: foc_date: found "3/5/2026", expected "3/4/2026" as on line 2 of the same order; to create separate orders, add an Order ID column`},
 		"rounded BTN":  {text: "TN,BTN\n2025550100,2.02556E+09\n", want: `s:2: btn: found "2.02556E+09"...`},
 		"duplicate":    {text: "TN,Company\n2025550100,a\n2025550100,a\n", want: `s:3: "TN": found +12025550100, which is on line 2 already...`},
 		"two headings": {text: "TN,Company,Customer\n2025550100,a,b\n", want: `s:1: found columns "Company" and "Customer", which both mean customer...`},

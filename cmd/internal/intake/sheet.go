@@ -149,7 +149,7 @@ func (s *sheet) merge(rows []feed.ListRow, base *Flags) Spec {
 					*target = value
 				}
 			default:
-				s.fail(row.Line, c.field, fmt.Sprintf("%.40q", value), fmt.Sprintf("%.40q as on line %d of the same order; to split it, add an Order ID column", *target, line))
+				s.fail(row.Line, c.field, fmt.Sprintf("%.40q", value), fmt.Sprintf("%.40q as on line %d of the same order; to create separate orders, add an Order ID column", *target, line))
 			}
 		}
 		d := order.Destinations{Legacy: routing.Destination(row.Cells[fieldLegacy]), SpeakOps: routing.Destination(row.Cells[fieldSpeakOps])}

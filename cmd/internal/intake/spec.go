@@ -17,11 +17,11 @@ import (
 
 // Flags describe an order and its cutover. All are optional.
 type Flags struct {
-	Order     string `group:"Order" placeholder:"ID" help:"Order ID (default: port- plus its lowest number). Without numbers, plan a cutover for this existing order."`
+	Order     string `group:"Order" placeholder:"ID" help:"Order ID (default: port-<lowest number>). If no numbers are given, plan a cutover for this existing order."`
 	Type      string `group:"Order" enum:"local,mobile,toll_free," default:"" placeholder:"TYPE" help:"Number type: local, mobile or toll_free (default: from the number or its record)."`
 	Partial   bool   `group:"Order" help:"Make this a partial port: some numbers stay with the losing provider."`
 	BTN       string `group:"Order" name:"btn" placeholder:"NUMBER" help:"Billing telephone number of the losing account."`
-	NewBTN    string `group:"Order" name:"new-btn" placeholder:"NUMBER" help:"New BTN of the remaining account, if a partial port takes the old one."`
+	NewBTN    string `group:"Order" name:"new-btn" placeholder:"NUMBER" help:"New BTN for the numbers that stay, if a partial port includes the current BTN."`
 	Losing    string `group:"Order" placeholder:"PROVIDER" help:"Losing provider (default: from the number records)."`
 	Gaining   string `group:"Order" placeholder:"PROVIDER" help:"Gaining provider (default: speakops)."`
 	Customer  string `group:"Order" placeholder:"CUSTOMER" help:"Customer (default: from the number records)."`
@@ -30,10 +30,10 @@ type Flags struct {
 	LOASigner string `group:"Order" name:"loa-signer" placeholder:"NAME" help:"Name of the LOA's signer."`
 	Account   string `group:"Order" enum:"pending,validated,failed,not_started," default:"" placeholder:"STATE" help:"Account validation: pending, validated, failed or not_started (default: validated if there is an FOC date)."`
 	FOCDate   string `group:"Order" name:"foc-date" placeholder:"TIME" help:"FOC date and time: \"2026-03-03 10:00 America/Chicago\"."`
-	FOCTime   string `group:"Order" name:"foc-time" placeholder:"HH:MM" help:"Time of day for FOC dates that have none."`
+	FOCTime   string `group:"Order" name:"foc-time" placeholder:"HH:MM" help:"Default time of day for FOC dates."`
 	FOCUntil  string `group:"Order" name:"foc-until" placeholder:"TIME" help:"End of the FOC window."`
-	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"FOC version (default: its time)."`
-	Zone      string `group:"Order" placeholder:"ZONE" help:"Time zone for times without one, such as America/Chicago."`
+	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"FOC version (default: the FOC time)."`
+	Zone      string `group:"Order" placeholder:"ZONE" help:"Default time zone, such as America/Chicago."`
 	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Read 3/4/2026 as mdy or dmy (default: mdy if the country is US)."`
 
 	E911       string `group:"Checklist (open, done or not_needed)" name:"e911" placeholder:"STATE" help:"E911 address."`
@@ -49,7 +49,7 @@ type Flags struct {
 type CutoverFlags struct {
 	Cutover        string `group:"Cutover" placeholder:"ID" help:"Cutover ID (default: the order ID)."`
 	Mode           string `group:"Cutover" enum:"scheduled,manual,on_evidence," default:"" placeholder:"MODE" help:"What triggers the flip: scheduled, manual or on_evidence (default: scheduled)."`
-	At             string `group:"Cutover" placeholder:"TIME" help:"Time of the flip (default: the FOC time). \"22:00 America/Chicago\" means that time on the FOC date, or its next occurrence."`
+	At             string `group:"Cutover" placeholder:"TIME" help:"Time of the flip (default: the FOC time). A time such as \"22:00 America/Chicago\" uses the FOC date, if any, or else its next occurrence."`
 	Window         string `group:"Cutover" placeholder:"OPEN/CLOSE" help:"Cutover window, such as 2026-03-03T09:00/2026-03-03T11:00 (default: 1h before the flip to 4h after it)."`
 	RollbackWhen   string `group:"Cutover" placeholder:"TEXT" help:"Condition for a rollback."`
 	RollbackBy     string `group:"Cutover" placeholder:"NAME" help:"Operator who decides on a rollback."`
@@ -94,7 +94,7 @@ func (s *Spec) File(country string, now time.Time) (admin.PlanFile, error) {
 	if len(s.Numbers) > 0 {
 		file["order"], err = s.order(&c, due, country)
 	} else if s.Flags != (Flags{Order: s.Order, Zone: s.Zone, FOC: s.FOC, CutoverFlags: s.CutoverFlags}) {
-		err = errors.New("the flags that describe an order need its numbers; add --numbers or --from")
+		err = errors.New("order flags require phone numbers; add --numbers or --from")
 	}
 	if err != nil {
 		return admin.PlanFile{}, err
@@ -146,11 +146,11 @@ func (s *Spec) order(c *calendar, due order.Wall, country string) (object, error
 		}
 		o["loa"] = object{"signed": signed, "signer": s.LOASigner}
 	} else if s.LOASigner != "" && s.Line == 0 {
-		return nil, errors.New("--loa-signer needs --loa-signed")
+		return nil, errors.New("--loa-signer requires --loa-signed")
 	}
 	if due.IsZero() {
 		if s.Line == 0 && s.FOCTime+s.FOCUntil != "" {
-			return nil, errors.New("--foc-time and --foc-until need --foc-date")
+			return nil, errors.New("--foc-time and --foc-until require --foc-date")
 		}
 		return o, nil
 	}
@@ -173,7 +173,7 @@ func (s *Spec) cutover(c *calendar, due order.Wall) (object, error) {
 	if s.Window != "" {
 		var ok bool
 		if p["window_open"], p["window_close"], ok = splitWindow(s.Window); !ok {
-			return nil, fmt.Errorf("--window: %.80q needs an opening and a closing time, as in 2026-03-03T09:00/2026-03-03T11:00", s.Window)
+			return nil, fmt.Errorf("--window: %.80q must have a start and an end time, such as 2026-03-03T09:00/2026-03-03T11:00", s.Window)
 		}
 		// Edges of earlier releases have no defaults, and always needed a window.
 		p["id"], p["mode"], p["purpose"] = cmp.Or(s.Cutover, s.Order), cmp.Or(s.Mode, "scheduled"), "port_in"

@@ -96,7 +96,7 @@ func readBlocks(ctx context.Context, name string, to chan<- []byte) error {
 			rest, err := lines.ReadSlice('\n')
 			block = append(block, rest...)
 			if len(block) > blockSize+maxLine {
-				return fmt.Errorf("%s: has a line of more than %d bytes; decision records are shorter", name, maxLine)
+				return fmt.Errorf("%s: a line is longer than %d bytes, which is too long for a decision record", name, maxLine)
 			}
 			if err == nil || errors.Is(err, io.EOF) {
 				break
@@ -143,7 +143,7 @@ func recordFiles(paths []string, since time.Time) (files []string, err error) {
 		}
 	}
 	if !found {
-		return nil, fmt.Errorf("no decision records (decisions*.jsonl) in %s; name an edge's data_dir, or a copy of its records", strings.Join(paths, ", "))
+		return nil, fmt.Errorf("no decision records (decisions*.jsonl) in %s; specify an edge's data_dir or a copy of its records", strings.Join(paths, ", "))
 	}
 	return files, nil
 }
