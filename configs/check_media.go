@@ -89,7 +89,7 @@ func (c *checker) media() {
 	}
 }
 
-const onlyAnchored = "has no effect because no calls that use it are anchored; set media: anchor on the trunk or route"
+const onlyAnchored = "has no effect because none of the affected calls are anchored; set media: anchor on the trunk or route"
 
 func (c *checker) listenerMedia(path string, a netip.Addr) {
 	switch {

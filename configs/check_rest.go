@@ -144,7 +144,7 @@ func (c *checker) testTrunk() {
 		case t.ID != id:
 			continue
 		case !t.Trust.TestOverride:
-			c.mistake(path, fmt.Sprintf("trunk %s does not allow test overrides", id), "set trust: { test_override: true } on it, or use a trunk that has this setting")
+			c.mistake(path, fmt.Sprintf("trunk %s does not allow test overrides", id), "set trust: { test_override: true } on that trunk, or use a trunk that has this setting")
 		case t.Digest != nil || t.TLSSubject != "":
 			c.mistake(path, fmt.Sprintf("trunk %s requires a password or client certificate", id), "use a trunk that is identified only by its sources")
 		}
@@ -169,7 +169,7 @@ func (c *checker) limits() {
 	c.between("limits.per_caller.concurrent", l.PerCaller.Concurrent, 0, 10_000_000)
 	for i, one := range l.BlockedCallers {
 		if _, err := ReadCallers([]string{one}); err != nil {
-			c.mistake(at("limits.blocked_callers", i), err.Error(), "use one per entry, starting with + and the country code")
+			c.mistake(at("limits.blocked_callers", i), err.Error(), "list one number or prefix per entry, starting with + and the country code")
 		}
 	}
 	c.rate("limits.unknown_source.cps", l.UnknownSource.CPS)

@@ -39,7 +39,7 @@ func (c *checker) route(path string, r *Route) {
 		c.mistake(target, "applies only to legacy routes", "remove it")
 	}
 	if r.Target == "pstn_same_tn" {
-		c.warn(target, "once a port is active, dialing the same number over the PSTN loops back to this edge, so this route rejects calls to numbers that are activating or already ported")
+		c.warn(target, "this route rejects calls to numbers that are activating or already ported, because dialing the same number over the PSTN loops back to this edge once the port is active")
 	}
 	l := c.listenerRef(under(path, "listener"), r.Listener)
 	if r.Builtin != "" {

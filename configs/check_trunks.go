@@ -110,7 +110,7 @@ func (c *checker) sharedSources(path string, t *Trunk) {
 		believed bool
 	}{{"test_override", t.Trust.TestOverride}, {"routing_number", t.Trust.RoutingNumber}} {
 		if claim.believed {
-			c.warn(under(path, claim.leaf), "other customers of "+carrier+" send calls from the same addresses and would be trusted too; add digest, or set this to false")
+			c.warn(under(path, claim.leaf), "other customers of "+carrier+" send calls from the same addresses and would be trusted too; add digest authentication, or set this to false")
 		}
 	}
 }

@@ -49,7 +49,7 @@ func (c *checker) customers() {
 	if all.Webhook.URL != "" {
 		c.webhook(under(path, "webhook.url"), all.Webhook.URL)
 	} else if len(all.Templates) > 0 && all.SMTP == nil {
-		c.mistake(under(path, "webhook.url"), "is missing", "set it or customers.smtp, or remove customers.templates")
+		c.mistake(under(path, "webhook.url"), "is missing", "set this key or customers.smtp, or remove customers.templates")
 	}
 	if strings.ContainsFunc(all.Company, unicode.IsControl) {
 		c.mistake(under(path, "company"), "contains a control character", "use a single line of text")
@@ -82,7 +82,7 @@ func (c *checker) smtp(path string, s *SMTP) {
 	switch key := under(path, "security"); {
 	case s.Security != "" && !c.enum(key, s.Security, "starttls", "tls", "none"):
 	case s.Security == "none" && s.Username != "" && !isLocalhost(host):
-		c.mistake(key, "none would send the password unencrypted", "use starttls or tls")
+		c.mistake(key, "security: none would send the password unencrypted", "use starttls or tls")
 	case s.Security != "tls" && port == "465":
 		c.warn(key, "port 465 normally requires security: tls")
 	}

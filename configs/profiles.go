@@ -204,7 +204,7 @@ func (c *checker) profiles() {
 		}
 		names[p.Name] = i
 		if !c.given(under(path, "name")) {
-			c.mistake(under(path, "name"), "is missing", "use the name of a built-in profile to override it, or a new name and a base")
+			c.mistake(under(path, "name"), "is missing", "use the name of a built-in profile to override it, or choose a new name and set base")
 		} else {
 			c.id(under(path, "name"), p.Name)
 		}

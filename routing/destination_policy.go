@@ -153,7 +153,7 @@ func (r *Route) CheckDestination(public PublicNumber, both Destinations, lookup 
 	case r.Builtin != "":
 		return nil
 	case both.Legacy == both.SpeakOps && (r.SharedGateway || d.IsURI()):
-		return errors.New("must differ between the legacy and speakops sides, which would otherwise reach the same line")
+		return errors.New("must differ between the legacy and speakops sides; otherwise both sides would reach the same endpoint")
 	case d == "":
 		return nil
 	case d.IsURI():

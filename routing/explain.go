@@ -101,7 +101,7 @@ func (t *trace) emergency(side RoutingAuthority) {
 
 func (t *trace) standby() {
 	if t != nil {
-		t.say("standby", "this edge left the fleet and cannot reach a member, so it may have missed a cutover of this number")
+		t.say("standby", "this edge left the fleet and cannot reach any member, so it may have missed a cutover of this number")
 	}
 }
 
@@ -142,10 +142,10 @@ func (t *trace) prepared(s Schedule, disputed bool) {
 		line = fmt.Sprintf("revision %d: %s", s.Prepared.revision, s.Prepared)
 	}
 	if disputed {
-		t.say("prepared", "%s; this edge does not know yet whether that change was committed, and it would route this call differently", line)
+		t.say("prepared", "%s; that change is not yet confirmed on this edge and would route this call differently", line)
 		return
 	}
-	t.say("prepared", "%s; this edge does not know yet whether that change was committed, but it would not affect this call", line)
+	t.say("prepared", "%s; that change is not yet confirmed on this edge but would not affect this call", line)
 }
 
 func (t *trace) record(holder RoutingAuthority, because Because) {
@@ -160,14 +160,14 @@ func (t *trace) chain(c *Call, back bool) {
 	if t == nil {
 		return
 	}
-	verdict := "a loop, because the network is routing the call back to this edge"
+	verdict := "This is a loop: the network is routing the call back to this edge"
 	switch {
 	case c.Rang:
-		verdict = "not a loop, because the number has rung on the legacy side since the first call"
+		verdict = "This is not a loop: the number has rung on the legacy side since the first call"
 	case !back:
-		verdict = "not a loop, because the network does not route this number to the edge yet"
+		verdict = "This is not a loop: the number does not route to this edge yet"
 	}
-	t.say("loop_guard", "%d consecutive calls from this caller have not started ringing: %s", c.Depth, verdict)
+	t.say("loop_guard", "%d consecutive calls from this caller have not started ringing. %s", c.Depth, verdict)
 }
 
 func (t *trace) loop(b Brief) {
@@ -176,10 +176,10 @@ func (t *trace) loop(b Brief) {
 	}
 	n := b.Number()
 	if n.CustomerAssignment == "" {
-		t.say("loop_guard", "would loop to legacy again, and the number has no customer_assignment for routing to speakops")
+		t.say("loop_guard", "the call would loop to legacy again, and it cannot go to speakops because the number has no customer_assignment")
 		return
 	}
-	t.say("loop_guard", "would loop to legacy again; routing to customer %s on speakops instead", n.CustomerAssignment)
+	t.say("loop_guard", "the call would loop to legacy again; routing to customer %s on speakops instead", n.CustomerAssignment)
 }
 
 func (t *trace) route(id RouteID, a RoutingAuthority, r *Route, why Because) {

@@ -89,7 +89,7 @@ var otherwise = map[Because]string{
 	ClockUncertain:        "wait a moment; the call is routed as soon as the flip time has clearly passed",
 	ClockTooWide:          "fix this edge's clock (cutoverctl edges shows the clock error)",
 	RevisionUnresolved:    "wait until the pending cutover change is confirmed (see cutoverctl store), or use an edge that has confirmed it",
-	SettledOverRecord:     "correct the record to match the settled cutover; the record came from older Redis data",
+	SettledOverRecord:     "correct the record to match the settled cutover; the record came from outdated Redis data",
 	OverrideBlock:         "remove the override",
 	OverrideForceLegacy:   "remove the override",
 	OverrideForceSpeakOps: "remove the override",

@@ -100,7 +100,7 @@ func (top *topology) doubted(f transport.Flow, e *tls.CertificateVerificationErr
 	case isFor(leaf, wants) && len(t.sources) > 0:
 		flaw = "is valid, but " + f.Peer.String() + " is not in the trunk's sources"
 	default:
-		flaw = "does not name " + wants + ", the trunk's tls_subject"
+		flaw = "was not issued for " + wants + ", the trunk's tls_subject"
 	}
 	return t, fmt.Sprintf("the client certificate %s (issued to %.60q by %.60q)", flaw, strings.Join(domainsIn(leaf), " "), nameOf(leaf.Issuer))
 }

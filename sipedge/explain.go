@@ -129,7 +129,7 @@ func (i *inquiry) numbers(q admin.Question) (emergency bool, err error) {
 	wrong := func(what, text string, err error) error {
 		hint := "use E.164 format, such as +12025550143"
 		if i.trunk == nil {
-			hint += ", or specify the trunk that receives it in this format"
+			hint += ", or specify a trunk that accepts this format"
 		}
 		return admin.NewProblem(http.StatusUnprocessableEntity, "not_a_number", "%s: %.80q is %s; %s", what, text, err, hint)
 	}

@@ -37,7 +37,7 @@ func TestEveryReasonIsSaidInWords(t *testing.T) {
 			t.Errorf("people are told %q for %s", text, word)
 		}
 	}
-	if text := sentenceOf(routing.PortCancelled); text != "its port was canceled" {
+	if text := sentenceOf(routing.PortCancelled); text != "the number's port was canceled" {
 		t.Errorf("a number whose port is cancelled: %q", text)
 	}
 }

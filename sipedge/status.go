@@ -105,7 +105,7 @@ func (st *status) Health() (r admin.Report) {
 	}
 	for id, health := range st.Routes() {
 		if health.Alive == 0 {
-			r.Degraded = append(r.Degraded, admin.Reason{Because: "route_dark", Detail: "all gateways on route " + string(id) + " are down; calls still try them"})
+			r.Degraded = append(r.Degraded, admin.Reason{Because: "route_dark", Detail: "all gateways on route " + string(id) + " are down; the edge still attempts calls through them"})
 		}
 	}
 	return r

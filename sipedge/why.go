@@ -21,7 +21,7 @@ var sentences = map[routing.Because]string{
 	routing.NoRoute:            "the side that holds the number has no route, or its route has no gateway",
 	routing.WrongRoute:         "the record's route belongs to the other side",
 	routing.PSTNComesBack:      "the route dials the number over the PSTN, which would loop the call back to this edge",
-	routing.DestinationRefused: "the route does not allow the record's destination, or the address it resolves to; see cutoverctl explain and destinations.allow",
+	routing.DestinationRefused: "the route does not allow the record's destination or its resolved address; see cutoverctl explain and destinations.allow",
 	routing.ClockTooWide:       "the number is about to flip, and this edge's clock error is too large to pick a side",
 
 	routing.RescueEarlyDisconnect: "the losing carrier may have disconnected the number before its flip; if the port completed early, run cutoverctl flip",

@@ -16,7 +16,7 @@ import (
 type auditCmd struct {
 	Files    []string      `arg:"" type:"path" help:"Record files or directories from every edge. For a full audit, pass each edge's data_dir."`
 	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Check trunk trust settings against this edge configuration, and report exceptions granted to untrusted trunks."`
-	OneClock time.Duration `placeholder:"TIME" help:"Order calls by the host clock instead of Redis time. Use only if all edges ran on one host; TIME is the longest that any INVITE waited for its decision."`
+	OneClock time.Duration `placeholder:"TIME" help:"Order calls by the host clock instead of Redis time. Use only if all edges ran on one host. TIME is the maximum delay between an INVITE and its routing decision."`
 	JSON     bool          `help:"Print findings, flips and totals as JSON."`
 }
 
@@ -28,8 +28,9 @@ func (c *auditCmd) Help() string {
 
   P1  The call went to the side that held the number when it was routed. Any exception (override, trusted test
       override, loop guard, emergency callback or rescue) met its conditions.
-  P2  Once any edge has routed a call by a flip, no edge routes a later call by the state before it. The Porcupine
-      checker verifies that each number's history is linearizable; numbers with too many calls to check are counted.
+  P2  After any edge routes a call to the post-flip side, no edge routes a later call to the pre-flip side. The
+      Porcupine checker verifies that each number's history is linearizable. Numbers with too many calls to check
+      are counted separately.
   P5  The call went to only one side, and only through that side's gateways.
 
 The audit runs offline and contacts neither the edges nor Redis. Each finding shows the records that violate a
@@ -114,9 +115,9 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 	}{
 		{t.StraddlingRetries, "call retries that reached the other side after a flip"},
 		{t.Unaccounted, "routed calls without a CDR (still active, or the CDR is on an edge that was not included)"},
-		{t.Elsewhere, "calls answered on one edge and ended on another (of their two CDRs, the one with by_token has the correct end time)"},
-		{t.Undecided, "answered calls without a decision record (it is on an edge or in a file that was not included)"},
-		{int(t.Gaps), "records dropped by an edge that could not write them (their calls cannot be verified)"},
+		{t.Elsewhere, "calls answered on one edge and ended on another (each has two CDRs; the CDR marked by_token has the correct end time)"},
+		{t.Undecided, "answered calls without a decision record (the record is on an edge or in a file that was not included)"},
+		{int(t.Gaps), "records dropped because an edge could not write them (those calls cannot be verified)"},
 		{unread, "lines skipped (truncated, or in another schema version)"},
 	} {
 		if x.n > 0 {

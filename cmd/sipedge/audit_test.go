@@ -49,7 +49,7 @@ func TestAuditShowsThePair(t *testing.T) {
 	good := auditFiles(t, map[string][]string{"decisions-000001.jsonl": {"EDGE a CALL c1 SIDE legacy"}, "decisions.jsonl": {"EDGE a CALL c2 SIDE legacy z9hG4bK1 z9hG4bK2"}})
 	os.WriteFile(filepath.Join(good, "cdr.jsonl"), []byte(`{"schema":1,"kind":"gap","gap":3}`+"\n"+`{"schema":1,"kind":"cdr","call":"c1","routing_authority":"legacy"}`+"\n{\"sch"), 0o644)
 	code, out, _ = call(t, "audit", good)
-	if code != exitOK || !strings.Contains(out, "no violations found") || !strings.Contains(out, "could not write them (their calls cannot be verified): 3\n") || !strings.Contains(out, "lines skipped (truncated, or in another schema version): 1\n") || !strings.Contains(out, "2 decisions (2 routed") {
+	if code != exitOK || !strings.Contains(out, "no violations found") || !strings.Contains(out, "could not write them (those calls cannot be verified): 3\n") || !strings.Contains(out, "lines skipped (truncated, or in another schema version): 1\n") || !strings.Contains(out, "2 decisions (2 routed") {
 		t.Errorf("%d\n%s", code, out)
 	}
 	if code, _, err := call(t, "audit", t.TempDir()); code != exitFailed || !strings.Contains(err, "no .jsonl files") {

@@ -19,8 +19,8 @@ type checkCmd struct {
 // Help implements kong.HelpProvider.
 func (c *checkCmd) Help() string {
 	return `Reports all errors in the file at once. If the file is valid, also checks this host and Redis, and tests every Redis
-command that the edge needs without writing anything. An unreachable Redis is only a warning, because an edge can start
-without it. A Redis that responds but is unsuitable causes exit code 3.
+command that the edge needs without writing anything. If Redis is unreachable, prints a warning, because an edge can start
+without it. If Redis responds but does not meet the requirements, exits with code 3.
 Also lists unknown sources that tried to call the edge, each with the trunk entry that would allow it.`
 }
 

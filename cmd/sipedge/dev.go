@@ -23,7 +23,7 @@ type devCmd struct {
 	Call     string         `placeholder:"NUMBER" help:"Call this number, print the SIP messages and exit. The exit code is 0 if the call was answered."`
 	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"Use this caller ID for --call (default: ${default})."`
 	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force --call to legacy or speakops with the X-SpeakOps-Route header."`
-	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"Hang up --call this long after it is answered (default: ${default})."`
+	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"With --call, hang up this long after the answer (default: ${default})."`
 	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place --call through a running edge, such as another sipedge dev."`
 	Edges    int            `default:"3" placeholder:"N" help:"Run this many edges, 1 to 5, on consecutive ports where possible (default: ${default}, or 1 with --call)."`
 	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Flip ten numbers under live traffic this long after startup; 0 disables the cutover (default: ${default})."`

@@ -151,7 +151,7 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 			})
 		}
 	})
-	for _, explained := range []string{"port_pending\n          its port is not active yet; via legacy-a, then legacy-b\n", "\n          the number has no record\n"} {
+	for _, explained := range []string{"port_pending\n          the number's port is not active yet; via legacy-a, then legacy-b\n", "\n          the number has no record\n"} {
 		if strings.Count(out.String(), explained) != 1 {
 			t.Errorf("not explained once: %q\n%s", explained, out)
 		}

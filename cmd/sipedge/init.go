@@ -32,7 +32,7 @@ type initCmd struct {
 	Country  string         `xor:"country" placeholder:"US" help:"Country of numbers that the carrier sends without a country code (default: US)."`
 	Legacy   string         `xor:"legacy" placeholder:"URI" help:"Legacy provider's gateway (default: sip:127.0.0.1:5070)."`
 	Speakops string         `xor:"speakops" placeholder:"URI" help:"SpeakOps gateway (default: sip:127.0.0.1:5080)."`
-	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Copy keys, users, Redis settings, trunks and routes from the edge in this directory, to add an edge to its fleet."`
+	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Join the fleet of the edge in this directory by copying its keys, users, Redis settings, trunks and routes."`
 }
 
 // Help implements kong.HelpProvider.

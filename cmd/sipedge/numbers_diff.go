@@ -83,7 +83,7 @@ type reconcileCmd struct {
 	RedisFlags
 	fileFlags
 	reasonFlag
-	Delete bool `help:"Delete numbers that are not in the file. By default they are kept and counted."`
+	Delete bool `help:"Delete numbers that are not in the file. By default, they are kept and only their count is reported."`
 	DryRun bool `help:"Show the differences and what would be refused, without writing anything."`
 }
 
@@ -148,7 +148,7 @@ func checkDeletions(file *feed.RowFile, extra []feed.Difference) error {
 	slices.Sort(numbers)
 	for _, span := range file.Overlooked {
 		if i, _ := slices.BinarySearch(numbers, span.First); i < len(numbers) && numbers[i] <= span.Last {
-			return fmt.Errorf("%s appears in the file, in a cell that is ignored", numbers[i])
+			return fmt.Errorf("%s appears in an ignored cell of the file", numbers[i])
 		}
 	}
 	return nil

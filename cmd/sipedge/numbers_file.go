@@ -21,7 +21,7 @@ const maxImport = 1 << 30
 // fileFlags are those of a file whose rows are written.
 type fileFlags struct {
 	input.Flags
-	Set []string `group:"Input format" sep:"none" placeholder:"COLUMN=VALUE" help:"Set a column that the file lacks to one value for all rows, such as routing_authority=legacy."`
+	Set []string `group:"Input format" sep:"none" placeholder:"COLUMN=VALUE" help:"Supply a missing column with the same value for every row, such as routing_authority=legacy."`
 }
 
 // read is a file's rows, at least one, and a sum of its contents and of how they

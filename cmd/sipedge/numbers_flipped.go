@@ -16,7 +16,7 @@ import (
 // numbers still name the old side. If numbers are given, only their cutovers are reported.
 func (c *RedisFlags) noteFlipped(ctx context.Context, w io.Writer, numbers ...routing.PublicNumber) {
 	if err := c.printFlipped(ctx, w, numbers); err != nil {
-		fmt.Fprintf(w, "warning: cannot check for flipped cutovers, whose numbers keep their old routing_authority until they settle: %s\n", err)
+		fmt.Fprintf(w, "warning: cannot check for flipped cutovers, so routing_authority may be out of date for numbers that have not settled: %s\n", err)
 	}
 }
 

@@ -19,7 +19,7 @@ type listCmd struct {
 	Filter []string `arg:"" optional:"" name:"field" placeholder:"FIELD=VALUE" help:"Filter by field value, such as porting_state=armed. FIELD= matches an empty field."`
 	RedisFlags
 	Starting string `placeholder:"+1202" help:"List only numbers with this prefix."`
-	Limit    int    `default:"1000" help:"Maximum number of records to print, lowest number first. All matches are counted."`
+	Limit    int    `default:"1000" help:"Maximum number of records to print, in numeric order. The total still counts all matches."`
 	JSON     bool   `name:"json" help:"Print JSON Lines in the same format as get, including revisions."`
 }
 

@@ -216,7 +216,7 @@ func (c *deleteCmd) delete(ctx context.Context, s streams, store *feed.Store, al
 }
 
 type reapplyCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts, with a revision column that holds each lost revision."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts. It must include the revision column."`
 	RedisFlags
 	fileFlags
 	reasonFlag

@@ -239,7 +239,7 @@ func (s *Shares) tell(err error, trunks int) {
 	s.mu.Unlock()
 	switch {
 	case err != nil && !was:
-		s.o.Log.Warn("shared limits: Redis is not responding; keeping the last share", "trunks", trunks, "error", err)
+		s.o.Log.Warn("shared limits: Redis is not responding; keeping this edge's current share", "trunks", trunks, "error", err)
 	case err == nil && was:
 		s.o.Log.Info("shared limits: Redis is responding again; rebalancing shares", "trunks", trunks)
 	}

@@ -361,7 +361,7 @@ func TestGarbageInRedis(t *testing.T) {
 	if err := a.Report(ctx, a.doors()); err == nil || a.share() != before {
 		t.Errorf("a string in the hash's place: %v, share %+v, it was %+v", err, a.share(), before)
 	}
-	if n := strings.Count(a.log.String(), "keeping the last share"); n != 1 {
+	if n := strings.Count(a.log.String(), "keeping this edge's current share"); n != 1 {
 		t.Errorf("said %d times", n)
 	}
 	rdb.Del(ctx, "speakops:{limits}:twilio-us")

@@ -32,7 +32,7 @@ func (e *ConflictError) Error() string {
 		if e.Gone {
 			did = "deleted"
 		}
-		return fmt.Sprintf("%s: conflict: another writer %s the record at %s, after this operation started at %s; it was not overwritten; review the record and retry if the change is still needed",
+		return fmt.Sprintf("%s: conflict: another writer %s the record at %s, after this operation started at %s. The record was not overwritten; review it and retry if the change is still needed",
 			e.Number, did, spellInstant(strconv.FormatUint(e.Current, 10)), spellInstant(strconv.FormatUint(e.Since, 10)))
 	}
 	is := "there is no record"
@@ -129,7 +129,7 @@ func advice(err error) string {
 	var moved *MovedError
 	switch {
 	case errors.As(err, &succeeded):
-		return "the server reports that it is the master, but it has been replaced, so its data may be stale; stop it or make it a replica, and connect to the current master; if this server is the correct master, restart this edge"
+		return "the server reports that it is the master, but it has been replaced, so its data may be stale. Stop it or make it a replica, then connect to the current master. If this server is the correct master, restart this edge"
 	case errors.As(err, &moved):
 		return moved.Error()
 	case errors.As(err, &demoted):
@@ -141,7 +141,7 @@ func advice(err error) string {
 	case errors.As(err, &dns):
 		return fmt.Sprintf("cannot resolve %.80q; check the address", dns.Name)
 	case is("NOAUTH"), is("WRONGPASS"), strings.Contains(text, "invalid username-password"):
-		return "authentication failed; check redis.username and redis.password, or create the user on this server (Redis does not replicate ACL users, and loses unsaved ones on restart)"
+		return "authentication failed; check redis.username and redis.password, or create the user on this server (ACL users are not replicated, and are lost on restart unless saved)"
 	case is("NOINFO"):
 		return fmt.Sprintf("scripts cannot run INFO replication (%.120s), so edges cannot detect a failover and will not accept calls; grant this user +info, or use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow it)", strings.TrimPrefix(text, "NOINFO "))
 	case is("MOVED"), is("CROSSSLOT"):
@@ -151,7 +151,7 @@ func advice(err error) string {
 	case strings.Contains(text, "unknown command"):
 		return fmt.Sprintf("a required command is unavailable (%.120s); it may be disabled by a managed service or by rename-command in redis.conf; use a Redis or Valkey server that supports it", text)
 	case is("NOPERM"):
-		return fmt.Sprintf("permission denied (%.120s); grant the permission or use another user; sipedge manual redis lists the ACL rules for edges (which need +info), operators and importers", text)
+		return fmt.Sprintf("permission denied (%.120s); grant the permission or use another user. Edges need +info; see sipedge manual redis for the edge, operator and importer ACL rules", text)
 	case is("READONLY"):
 		return "the server is a read-only replica; connect to the master"
 	case is("TRYAGAIN"):

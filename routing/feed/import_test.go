@@ -112,7 +112,7 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 		{"n.csv", head + "2025550143,legacy\n", `n.csv:2: public_number: found "2025550143", expected a dialable E.164 number (+ and 7 to 15 digits`},
 		{"n.csv", head + "sip:+12025550143@example.com,legacy\n", `n.csv:2: public_number: found "sip:+12025550143@example.com", expected an E.164 number with no other text`},
 		{"n.csv", head + "(202) 555-0143,legacy\n", `n.csv:2: public_number: found "(202) 555-0143", expected a dialable E.164`},
-		{"n.csv", head + "1.2025550143E+10,legacy\n", `n.csv:2: public_number: found "1.2025550143E+10", expected the full number; the spreadsheet rounded`},
+		{"n.csv", head + "1.2025550143E+10,legacy\n", `n.csv:2: public_number: found "1.2025550143E+10", expected the full number. The spreadsheet rounded`},
 		{"n.csv", head + "+1911,legacy\n", `n.csv:2: public_number: found "+1911", expected`},
 		{"n.csv", head + "+1202555014,legacy\n", `n.csv:2: public_number: found "+1202555014", expected a dialable number; +1202555014 is not a valid number for country code 1`},
 		{"n.csv", head + "+12020550143,legacy\n", `n.csv:2: public_number: found "+12020550143", expected a dialable number; +12020550143 does not match NXX-NXX-XXXX`},

@@ -80,7 +80,7 @@ const maxForeign = 10
 // a long list of one are looked at.
 func (r *rowReader) looksForeign() {
 	if r.bare > 0 {
-		r.note("%s: numbers without a plus sign (%d) were read as starting with a country code, so 12025550143 is +12025550143; for national numbers, add --country", r.file, r.bare)
+		r.note("%s: numbers without a plus sign (%d) were assumed to include a country code (12025550143 is read as +12025550143); for national numbers, add --country", r.file, r.bare)
 	}
 	var count [1000]int
 	home := uint16(1)

@@ -115,7 +115,7 @@ func (r *rowReader) ignore(g *region, line int, text string, own e164.Span, nati
 	}
 	if text == sheet.Unsaved {
 		r.warn("formula in "+g.place, line, func() string {
-			return g.place + " has a formula without a saved value; if it yields phone numbers, " + resaveWorkbook
+			return g.place + " has a formula without a saved value; if the formula produces phone numbers, " + resaveWorkbook
 		})
 		return
 	}

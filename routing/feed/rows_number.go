@@ -87,7 +87,7 @@ func (r *rowReader) number(line int, c cell, row []cell, fail report) (span e164
 func (r *rowReader) expectedNumber(text string, err error) string {
 	switch {
 	case errors.Is(err, e164.ErrRounded):
-		return "the full number; the spreadsheet rounded or hid its last digits, so format the column as text and export it again"
+		return "the full number. The spreadsheet rounded or hid its last digits; format the column as text and export it again"
 	case errors.Is(err, e164.ErrWhichCountry):
 		return wantNumber + "; for national numbers, add a country such as --country US"
 	case errors.Is(err, e164.ErrRange):
@@ -95,7 +95,7 @@ func (r *rowReader) expectedNumber(text string, err error) string {
 	case errors.Is(err, phonecell.ErrCountry):
 		return fmt.Sprintf("a country such as GB, 44 or United Kingdom; to ignore the country column, add --map %q", r.nameOf(partCountry)+"=")
 	case errors.Is(err, phonecell.ErrAreaTwice):
-		return "the area code only once; the number may already include it, so write it in full with + and its country code"
+		return "the area code only once. The number may already include it; write the full number with + and its country code"
 	case errors.Is(err, phonecell.ErrSize):
 		return "a range size that is a positive whole number and agrees with the end of the range"
 	case errors.Is(err, phonecell.ErrSuffix):
@@ -103,7 +103,7 @@ func (r *rowReader) expectedNumber(text string, err error) string {
 	case errors.Is(err, e164.ErrNational):
 		return fmt.Sprintf("a complete number of the given country, or + and a country code; if part of it is in another column, add --map \"COLUMN=%s\" or \"COLUMN=%s\"", partArea, partExchange)
 	case errors.Is(err, errExtension):
-		return "a complete number with its area code; this is too short, and may be an extension"
+		return "a complete number with its area code; this value is too short and may be an extension"
 	}
 	valid := 0
 	for _, span := range phonecell.Find(r.planNear(r.latest), text) {

@@ -354,7 +354,7 @@ func (o *RowReader) Cells(in io.Reader, name string, each func(line int, names, 
 		case err != nil:
 			return nil, located(err)
 		case len(cells) != len(names):
-			return nil, located(&sheet.Error{Line: line, Found: "several columns with no heading for the numbers", Expected: "a header row that includes a number column"})
+			return nil, located(&sheet.Error{Line: line, Found: "multiple columns, but none labeled as the phone number", Expected: "a header row that includes a number column"})
 		case slices.Contains(cells, sheet.Unsaved):
 			return nil, located(&sheet.Error{Line: line, Found: foundUnsaved, Expected: expectedSaved})
 		}

@@ -69,7 +69,7 @@ func (f *Feed) Restore() bool {
 	f.keep.dir = dir
 	c, ok, refused := dir.Load(f.keys.prefix, f.table)
 	for _, err := range refused {
-		f.opts.Log.Error("cannot use snapshot; trying the previous one", "error", err)
+		f.opts.Log.Error("cannot use snapshot; trying the previous snapshot", "error", err)
 	}
 	if !ok {
 		return false
@@ -152,7 +152,7 @@ func (f *Feed) snapshot(last bool) time.Duration {
 	head := &snapshot.Head{Prefix: f.keys.prefix, Taken: f.opts.Clock(), Fresh: n.fresh, Positions: n.positions}
 	if err := k.dir.Write(head, f.table, f.lostNumbers()); err != nil {
 		f.counts.unsaved.Add(1)
-		f.opts.Log.Error("cannot write number snapshot; keeping the previous ones", "error", err)
+		f.opts.Log.Error("cannot write number snapshot; keeping the previous snapshots", "error", err)
 	} else {
 		k.written, k.fresh = n.changes, n.fresh
 		f.counts.snapshots.Add(1)

@@ -15,7 +15,7 @@ const (
 var troubleSays = [troubleKinds]string{
 	troubleEmptied: "Redis was flushed, replaced or rolled back; keeping newer records in memory",
 	troubleGap:     "change streams have gaps; reloading the affected partitions",
-	troubleDiffers: "number table differs from Redis at the same seq; reloading the affected partitions",
+	troubleDiffers: "number table differs from Redis at the same sequence number; reloading the affected partitions",
 }
 
 // troubles are those of one look at the store.

@@ -82,7 +82,7 @@ var (
 	ErrClosed  = errors.New("media: relay is closed")
 	ErrSilent  = errors.New("SDP has port 0 in every m-line, so the call would have no media") // of a call's first offer
 
-	errNo4      = errors.New("SDP requests IPv4 media, but this edge has no IPv4 media address; set media.address to one, and put any IPv6 address in media.address6")
+	errNo4      = errors.New("SDP requests IPv4 media, but this edge has no IPv4 media address; set media.address to an IPv4 address, and put any IPv6 address in media.address6")
 	errNo6      = errors.New("SDP requests IPv6 media, but this edge has no IPv6 media address; set media.address6")
 	errNothing  = errors.New("SDP offers no media that the edge can relay; it supports RTP over UDP")
 	errFamilies = errors.New("SDP answer uses a different IP version than the offer")
@@ -181,7 +181,7 @@ func (r *Relay) try(a netip.Addr) error {
 		return fmt.Errorf("media: cannot use %s: %w; a listener's media_address must be an address of this host", a, err)
 	}
 	if err != nil {
-		return fmt.Errorf("media: cannot use %s: %w; media.address must be an address of this host; behind NAT, set media.bind to the local address", r.local(a), err)
+		return fmt.Errorf("media: cannot use %s: %w; media.address must be an address of this host. Behind NAT, set media.bind to the local address", r.local(a), err)
 	}
 	w.close()
 	return nil

@@ -161,7 +161,7 @@ func (r *registrar) tables(m *Metrics) {
 	r.table(nameAttempts, "Gateway attempts, by gateway and result.", m.attempts, KeyGateway, labelResult)
 	// Shown at zero too: an alarm on growth needs the series before the first one.
 	r.wholeTable(nameOneWay, "Anchored calls with one-way audio, by trunk and silent party.", m.oneWay, KeyTrunk, labelNotHeard)
-	r.wholeTable(nameRescues, "Calls eligible for rescue to the other side after their own side failed, by exception and result.", m.rescues, KeyBecause, labelResult)
+	r.wholeTable(nameRescues, "Failed calls that were eligible for rescue to the other side, by exception and result.", m.rescues, KeyBecause, labelResult)
 	r.table(nameStreams, "Completed audio streams, counted per direction, by trunk and quality.", m.sound, KeyTrunk, labelSound)
 	r.table(nameHeard, "Packets in completed audio streams, by trunk and result.", m.heard, KeyTrunk, labelResult)
 	// Panics are shown at zero too: an alarm on their rate needs the series to
@@ -249,7 +249,7 @@ func (r *registrar) sources(from Sources) {
 		r.gauge(nameUnresolved, "1 while this edge has a prepared revision whose outcome is unknown.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
 	}
 	if from.Emergency != nil {
-		r.gauge(nameEmergency, "Numbers that an emergency switch currently routes on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Emergency())) })
+		r.gauge(nameEmergency, "Numbers currently routed by an emergency switch on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Emergency())) })
 	}
 	r.seconds(nameNextStep, "Time until the next scheduled flip; +Inf if no cutover is armed.", from.NextStep)
 	r.seconds(nameTableAge, "Time since the number table was last confirmed against Redis.", from.TableAge)

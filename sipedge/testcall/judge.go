@@ -97,7 +97,7 @@ func (r *Report) Listening(w Want) (wrong []string) {
 	case h.Sealed > 0:
 		say("%d received packets could not be decrypted with the key in the remote SDP", h.Sealed)
 	case h.Packets == 0 && m.sends && s.Packets >= enough:
-		say("one-way audio: no audio was received from %s, although its SDP indicates that it sends", m.Theirs)
+		say("one-way audio: no audio was received from %s, although its SDP indicates that it sends audio", m.Theirs)
 	}
 	if s.RTCP && s.Far == nil && m.takes && s.Packets >= 2*enough {
 		say("one-way audio: RTCP reports from the remote side show that it receives no audio")

@@ -21,7 +21,7 @@ func (l *Layer) bind(ctx context.Context, i int) (port, error) {
 	}
 	if p.Proto == TLS {
 		if p.TLS == nil {
-			return p, errors.New("no certificate; a tls listener needs one")
+			return p, errors.New("a TLS listener requires a certificate")
 		}
 		p.TLS = atLeast12(p.TLS)
 	}

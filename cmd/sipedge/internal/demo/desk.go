@@ -50,7 +50,7 @@ func (d *Desk) Load(ctx context.Context, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	d.Board.step("desk", "%d sample orders are in the console; one status page:", len(samples))
+	d.Board.step("desk", "%d sample orders are in the console. Sample status page:", len(samples))
 	d.Board.Say("  " + link.URL)
 	return nil
 }

@@ -112,7 +112,7 @@ func (b *Board) Preface(c Call, numbers []Number) string {
 		}
 	}
 	if numbers == nil {
-		known = "the number's record is on that edge"
+		known = "the number's record is stored on the running edge"
 	}
 	return fmt.Sprintf("%s\n%s\n", b.Bold(fmt.Sprintf("%s calls %s through the edge on %s", c.From, c.To, c.Via)), b.Dim(indent(known, 2)))
 }

@@ -49,7 +49,7 @@ func (b *Board) moreOfCutover(line func(string, ...any), i Introduction) {
 	line("\n%s", b.Bold("The cutover"))
 	line("%s", indent(fmt.Sprintf("Port order %s flips %d numbers on every edge at the same instant while %s calls them. "+
 		"%s (operator) plans, rehearses and arms the cutover, and %s (approver) approves it. CUTOVERCTL_CONFIG has both tokens: "+
-		"Commands run as %s by default, and with --edge %s they run as %s.", OrderID, len(i.Cutting), b.Demo, Anna, Bo, Anna, Bo, Bo), 2))
+		"commands run as %s by default; add --edge %s to run them as %s.", OrderID, len(i.Cutting), b.Demo, Anna, Bo, Anna, Bo, Bo), 2))
 	line("\n  Explain how a number is routed:")
 	line("  %s explain %s", i.Commands.Cutoverctl, i.Cutting[0].PublicNumber)
 	line("\n  Roll back to legacy after the flip:")

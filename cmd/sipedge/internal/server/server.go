@@ -272,7 +272,7 @@ func waitForNumbers(ctx context.Context, f *feed.Feed, log *slog.Logger) bool {
 		case unreachable && time.Now().After(redisDeadline):
 			return false // the feed has logged it
 		case waiting.Err() != nil && f.FreshAt().IsZero():
-			log.Warn("numbers are not loaded yet: each call looks up its number in redis", "waited", loadWait)
+			log.Warn("numbers are not loaded yet: querying redis for each call", "waited", loadWait)
 			return false
 		case waiting.Err() != nil:
 			log.Warn("numbers are not loaded yet: serving them from the disk snapshot", "waited", loadWait)

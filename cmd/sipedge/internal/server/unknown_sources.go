@@ -78,7 +78,7 @@ func UnknownSourceWarnings(cfg *configs.Edge, now time.Time) (warnings []string)
 		if err != nil || now.Sub(c.Last) > unknownSourceMaxAge || belongsToTrunk(cfg, source) {
 			continue
 		}
-		warnings = append(warnings, fmt.Sprintf("%s tried to call at %s but matches no trunk; if it is one of your carriers, add this to trunks: %s", c.Source, c.Last.UTC().Format("2006-01-02 15:04:05Z"), c.Trunk))
+		warnings = append(warnings, fmt.Sprintf("a call from %s at %s did not match any trunk; if this is one of your carriers, add this to trunks: %s", c.Source, c.Last.UTC().Format("2006-01-02 15:04:05Z"), c.Trunk))
 	}
 	return warnings
 }
