@@ -70,7 +70,7 @@ type UnconfirmedError struct {
 }
 
 func (e *UnconfirmedError) Error() string {
-	return fmt.Sprintf("the outcome of change %s is not confirmed: %v. Until it is, calls that the change would reroute are rejected. Check: cutoverctl store status", e.ID, e.Err)
+	return fmt.Sprintf("the outcome of change %s is not confirmed: %v. Calls that the change would reroute are rejected until the outcome is known. Check: cutoverctl store status", e.ID, e.Err)
 }
 
 func (e *UnconfirmedError) Unwrap() error { return e.Err }
@@ -122,7 +122,7 @@ func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note
 	case p.turn <- struct{}{}:
 		defer func() { <-p.turn }()
 	case <-ctx.Done():
-		return asked, made, errors.New("timed out behind earlier changes that are still waiting for the fleet; check: cutoverctl store status")
+		return asked, made, errors.New("timed out waiting for the fleet to finish earlier changes; check: cutoverctl store status")
 	}
 	for {
 		s, err := p.ready(ctx)
@@ -206,7 +206,7 @@ func (p *proposer) outcome(ctx context.Context, asked ledger.Proposal, made ledg
 		case s.Committed == nil || s.Committed.Number < made.Revision.Number:
 			// A recovery commits or aborts every revision that a member has prepared.
 			if s.Recovered && s.Generation.Above(asked.Generation) && revisionID(s.Pending) != id {
-				return nil, &NotAcceptedError{ID: id, Why: "Redis lost it in a restart or failover", Interrupted: true}
+				return nil, &NotAcceptedError{ID: id, Why: "Redis lost the change in a restart or failover", Interrupted: true}
 			}
 		case s.Committed.ID == id:
 			made.Revision = s.Committed
@@ -236,7 +236,7 @@ func (p *proposer) overtaken(rev *cutover.Revision, s *ledger.Status) (bool, err
 	case was == rev.ID, s.Recovered && slices.Contains(s.Passed, rev.ID):
 		return true, nil
 	case was != "":
-		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("Redis lost it with its most recent writes, and another change was committed instead (revision %d, %s)", rev.Number, was), Interrupted: true}
+		return false, &NotAcceptedError{ID: rev.ID, Why: fmt.Sprintf("Redis lost its most recent writes, including this change, and another change was committed instead (revision %d, %s)", rev.Number, was), Interrupted: true}
 	}
 	// Other edges may have seen it, and no store need remember: this one is not told
 	// more by waiting once it knows the revision in force.
@@ -278,7 +278,7 @@ func (p *proposer) confirmed(ctx context.Context, made ledger.Proposed, off []cu
 func (p *proposer) rejected(ctx context.Context, asked ledger.Proposal, s *ledger.Status) error {
 	e := &NotAcceptedError{ID: asked.Revision.ID, Why: "aborted"}
 	if e.Interrupted = s.Generation != asked.Generation; e.Interrupted {
-		e.Why = "Redis was restarted or failed over before every edge had it"
+		e.Why = "Redis was restarted or failed over before every edge had received the change"
 	}
 	var aborted *ledger.AbortedError
 	if _, err := p.opts.Chain.Propose(ctx, asked); errors.As(err, &aborted) { // a repeat is told what became of the first

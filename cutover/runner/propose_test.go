@@ -62,7 +62,7 @@ func TestWhatOthersCameAfterIsAskedFor(t *testing.T) {
 		t.Errorf("in force, and others since: %v", err)
 	}
 	var no *NotAcceptedError
-	if err := outcome(lost); !errors.As(err, &no) || !strings.Contains(err.Error(), "lost it with its most recent writes") {
+	if err := outcome(lost); !errors.As(err, &no) || !strings.Contains(err.Error(), "lost its most recent writes, including this change") {
 		t.Errorf("lost, and another has its number: %v", err)
 	}
 	// The edge has seen nothing of it, as after a restart.

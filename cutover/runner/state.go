@@ -110,7 +110,7 @@ func (s *state) Serves() (bool, string) {
 func (s *state) serves() (bool, string) {
 	switch sb := s.standby.Load(); {
 	case !s.asked.Load():
-		return false, "checking in Redis whether this edge was declared off"
+		return false, "checking Redis to see whether this edge was declared off"
 	case s.fenced.Load():
 		return false, "this edge was fenced because it lost contact with Redis; it rejoins when Redis responds"
 	case sb == nil && s.serving.Load():

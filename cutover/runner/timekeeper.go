@@ -84,6 +84,6 @@ func (s *state) keepTime(ctx context.Context, err error) {
 	case err != nil:
 		s.said.once(s.log, "clock", err)
 	default:
-		s.log.Error("cutover: the Redis host's clock jumped and the edges' clocks did not; keeping the previous time", "by", wrong.By, "generation", g.String())
+		s.log.Error("cutover: the Redis host's clock jumped relative to the edges; ignoring the jump", "by", wrong.By, "generation", g.String())
 	}
 }

@@ -160,7 +160,7 @@ func (s *Service) authorize(ctx context.Context, steps []step) (changes []change
 func checkFits(c *change.Change, claimed map[routing.PublicNumber]cutover.ID) error {
 	st := c.State
 	if (c.Action == change.Cancel || c.Action == change.Move) && st.Imminent() {
-		return fmt.Errorf("cutover %s flips within seconds and can no longer be changed", st.ID())
+		return fmt.Errorf("cutover %s is about to flip and can no longer be changed", st.ID())
 	}
 	for _, n := range st.Order().Numbers { // also catches a cutover that is named twice
 		if other, ok := claimed[n]; ok {

@@ -61,7 +61,7 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 		first = p.earliest
 	}
 	if due := first.In(r.Zone).Format(time.DateOnly); !p.Due.IsZero() && there.Format(time.DateOnly) < due {
-		return nil, fmt.Errorf("%s cannot activate these numbers before %s, and %s falls on %s in its time zone", r.Carrier, due, at.UTC().Format(time.RFC3339), there.Format(time.DateOnly))
+		return nil, fmt.Errorf("%s cannot activate these numbers before %s; the requested time, %s, falls on %s in the carrier's time zone", r.Carrier, due, at.UTC().Format(time.RFC3339), there.Format(time.DateOnly))
 	}
 	if list := p.List(); len(list) > 0 {
 		var known bool
@@ -70,7 +70,7 @@ func (r *Reader) Hold(id string, p *Port, at time.Time) ([]Request, error) {
 		}
 	}
 	if there.Hour() < from || there.Hour() >= till {
-		return nil, fmt.Errorf("%s activates numbers between %d:00 and %d:00 %s, but %s is %s in that time zone", r.Carrier, from, till, r.Zone, at.UTC().Format(time.RFC3339), there.Format("15:04"))
+		return nil, fmt.Errorf("%s activates numbers between %d:00 and %d:00 %s, but the requested time, %s, is %s in that time zone", r.Carrier, from, till, r.Zone, at.UTC().Format(time.RFC3339), there.Format("15:04"))
 	}
 	return a.hold(url.PathEscape(id), p)
 }
@@ -159,7 +159,7 @@ func (telnyx) readJobs(body []byte, since, now time.Time) (heard bool, err error
 // https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone
 func (bandwidth) hold(_ string, p *Port) ([]Request, error) {
 	if p.Type != routing.TollFree && !p.Fast {
-		return nil, errors.New("the order is neither toll-free nor an automated port with Triggered, so Bandwidth activates it only at its FOC time")
+		return nil, errors.New("Bandwidth will activate this order only at its FOC time; on-demand activation requires a toll-free order or an automated port with Triggered set")
 	}
 	return nil, nil
 }
@@ -202,7 +202,7 @@ func sinchReady(answer []byte, p *Port) error {
 	}
 	for _, n := range p.numbers(func(n *Number) bool { return !n.Active }) {
 		if !available[n] {
-			return fmt.Errorf("%s cannot be activated yet, and all numbers activate together; the order needs onDemandActivation, and its FOC date must have arrived", n)
+			return fmt.Errorf("%s cannot be activated yet, and all numbers must activate together. Check that the order has onDemandActivation set and that its FOC date has arrived", n)
 		}
 	}
 	return nil

@@ -34,7 +34,7 @@ func Events(p *Port, was State, o order.Order, now time.Time) ([]order.Event, er
 		}
 		all, o = append(all, ev), next
 	}
-	return all, errors.New("the order could not be brought in line with the carrier's status")
+	return all, errors.New("cannot sync the order with the carrier's status")
 }
 
 // comparison is a carrier's order beside ours.
@@ -99,7 +99,7 @@ func (c *comparison) withheld() error {
 	for _, e := range all {
 		reasons = append(reasons, e.Reason)
 	}
-	return fmt.Errorf("%s; the cutover is not stopped, because other numbers are already active", strings.Join(reasons, "; "))
+	return fmt.Errorf("%s; the cutover continues because other numbers are already active", strings.Join(reasons, "; "))
 }
 
 // says is the carrier's status as the reason of something.

@@ -35,7 +35,7 @@ type Call struct {
 // tolerance is how old a signed webhook may be, and how far ahead its clock.
 const tolerance = 5 * time.Minute
 
-var errForged = errors.New("the webhook signature does not match the configured key; compare webhook in carriers.accounts with the carrier's portal")
+var errForged = errors.New("the webhook signature does not match the configured key; check the webhook settings in carriers.accounts against the carrier's portal")
 
 // StaleError is a webhook that the carrier has signed, but not now.
 type StaleError struct{ Age time.Duration } // below zero: it comes from the future
@@ -45,7 +45,7 @@ func (e *StaleError) Error() string {
 	if e.Age < 0 {
 		when = "in " + e.Age.Abs().Round(time.Minute).String()
 	}
-	return "the webhook is dated " + when + ", so it is a replay or the fleet's clock is wrong; check the time with cutoverctl store status"
+	return "the webhook is dated " + when + ". Either it is a replay or the fleet's clock is wrong; check the time with cutoverctl store status"
 }
 
 // Check refuses a webhook that is not the carrier's, or is stale.

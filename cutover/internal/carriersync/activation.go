@@ -87,7 +87,7 @@ func (s *Service) checkActivatable(ctx context.Context, st *change.State, at tim
 	case plan.Purpose != order.Arrive:
 		err = orders.Errorf(orders.Refused, "cutover %s is not a port-in, so there is nothing to activate; to flip it: cutoverctl flip %s", id, id)
 	case plan.Mode != order.OnEvidence || plan.Evidence == nil || !plan.Evidence.Webhook:
-		err = orders.Errorf(orders.Refused, "cutover %s does not flip on its carrier's report; plan it with mode: on_evidence and evidence: { provider_webhook: true }", id)
+		err = orders.Errorf(orders.Refused, "cutover %s is not set to flip when the carrier reports activation; plan it with mode: on_evidence and evidence: { provider_webhook: true }", id)
 	case !link.Exists():
 		err = orders.Errorf(orders.Refused, "order %s is not linked to a carrier, so it cannot be activated from here; import it with cutoverctl orders import CARRIER:ORDER", link.ID)
 	}
@@ -99,7 +99,7 @@ func (s *Service) checkActivatable(ctx context.Context, st *change.State, at tim
 		return nil, nil, err
 	}
 	if !account.Activates() {
-		return nil, nil, orders.Errorf(orders.Refused, "%s has no activation API; activate the numbers in its portal, and the cutover flips when it reports them", link.Value.Carrier)
+		return nil, nil, orders.Errorf(orders.Refused, "%s has no activation API; activate the numbers in its portal. The cutover flips when the carrier reports them as active", link.Value.Carrier)
 	}
 	_, err = st.Plan().FlipAt(at)
 	return &link.Value, account, err
@@ -139,7 +139,7 @@ func (s *Service) AdvanceActivation(ctx context.Context, doc Activation) error {
 	case carrier.Look:
 		_, _, err = a.check(ctx)
 	case carrier.Alarm:
-		err = a.alert(ctx, "activation_silent", v.Carrier+" has not activated any number of cutover "+doc.ID+" after five minutes. Routing is unchanged, and the cutover flips when a number becomes active. Contact the carrier, or cancel the cutover")
+		err = a.alert(ctx, "activation_silent", v.Carrier+" has not activated any numbers in cutover "+doc.ID+" after five minutes. Routing is unchanged, and the cutover will flip when a number becomes active. Contact the carrier or cancel the cutover")
 	case carrier.CallOff:
 		err = a.callOff(ctx)
 	}
@@ -204,9 +204,9 @@ func (a *attempt) alertIfDeclined(ctx context.Context, err error) error {
 	if !errors.As(err, &declined) {
 		return err
 	}
-	problem := declined.Error() + ". Routing for cutover " + a.doc.ID + " is unchanged; it still flips if the numbers are activated later"
+	problem := declined.Error() + ". Routing for cutover " + a.doc.ID + " is unchanged. The cutover will still flip if the numbers are activated later"
 	if !a.doc.Value.Tried.IsZero() {
-		problem = declined.Error() + "; an earlier request for the numbers of cutover " + a.doc.ID + " got no response, so they may still be activated: contact the carrier. The cutover flips if they are"
+		problem = declined.Error() + ". An earlier activation request for cutover " + a.doc.ID + " got no response, so the numbers may still be activated, which would trigger the flip. Contact the carrier"
 	}
 	return a.alert(ctx, "activation_declined", problem)
 }
@@ -287,9 +287,9 @@ func (a *attempt) callOff(ctx context.Context) error {
 	v := &a.doc.Value
 	switch v.Over = "activation stopped: the cutover will not flip"; {
 	case !v.Asked.IsZero() || !v.Tried.IsZero() || !v.Asking.IsZero():
-		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", which will no longer flip; check with the carrier whether they will still be activated")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", which will no longer flip. Ask the carrier whether the activation will still go ahead")
 	case v.Waits:
-		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", which will not flip; in its portal, set order "+v.ID+" back to activation on its FOC date, or cancel it")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", which will not flip. In the carrier's portal, either set order "+v.ID+" to activate on its FOC date or cancel the order")
 	}
 	return a.save(ctx, "", "", nil)
 }

@@ -69,7 +69,7 @@ func (s *Service) Fetch(ctx context.Context, who string, in ImportRequest) (_ *I
 	case in.TakeNumbers:
 		err = s.takeNumbers(im)
 	case !im.link.Exists() && !slices.Equal(im.order.Value.Order.Numbers, im.port.List()):
-		err = orders.Errorf(orders.Refused, "order %s has different numbers than %s; add --take-numbers to use the carrier's, or omit --order", id, in.From)
+		err = orders.Errorf(orders.Refused, "order %s has different numbers than %s; add --take-numbers to use the carrier's list, or omit --order", id, in.From)
 	}
 	return im, err
 }
@@ -196,7 +196,7 @@ func (e *numbersError) Error() string {
 	text := fmt.Sprintf("%s now lists different numbers in the order: %s", e.port.Carrier, e.difference())
 	command := fmt.Sprintf("cutoverctl orders import %s:%s --take-numbers", e.port.Carrier, e.port.ID)
 	if e.live != nil {
-		return fmt.Sprintf("%s; cutover %s is %s with the old list: cancel it with cutoverctl cancel %s, and import the new list with %s", text, e.live.Cutover, e.live.Phase, e.live.Cutover, command)
+		return fmt.Sprintf("%s. Cutover %s is %s and still uses the old list. Cancel it with cutoverctl cancel %s, then import the new list with %s", text, e.live.Cutover, e.live.Phase, e.live.Cutover, command)
 	}
 	return text + "; import the new list with " + command
 }

@@ -29,7 +29,7 @@ type Portability struct {
 // ported in.
 func (s *Service) CheckPortability(ctx context.Context, name string, numbers order.Numbers) (results []Portability, err error) {
 	if len(numbers) == 0 || len(numbers) > maxChecked {
-		return nil, orders.Errorf(orders.Invalid, "numbers: got %d; check 1 to %d at a time", len(numbers), maxChecked)
+		return nil, orders.Errorf(orders.Invalid, "numbers: got %d, but a portability check accepts 1 to %d at a time", len(numbers), maxChecked)
 	}
 	accounts, err := s.checkers(name)
 	if err != nil {

@@ -52,7 +52,7 @@ func (l *abandonments) reason(id cutover.RevisionID, status *ledger.Status) stri
 	defer l.mu.Unlock()
 	a, ok := l.all[id]
 	if ok && a.reason == "" && status.Generation.Above(a.generation) {
-		return "Redis lost it in a restart or failover"
+		return "Redis lost the change in a restart or failover"
 	}
 	return a.reason
 }
@@ -72,7 +72,7 @@ func (l *abandonments) forget(id cutover.RevisionID) {
 // Recorder returns the job that records the outcomes of this edge's abandoned armings as soon as
 // Redis responds.
 func (s *Service) Recorder() docstore.Worker {
-	return docstore.Worker{Name: "record abandoned armings", Enabled: func() bool { return len(s.abandoned.snapshot()) > 0 },
+	return docstore.Worker{Name: "record abandoned arm requests", Enabled: func() bool { return len(s.abandoned.snapshot()) > 0 },
 		Run: func(ctx context.Context, pass *docstore.Pass) (err error) {
 			pass.At(s.now().Add(time.Second))
 			for revision, a := range s.abandoned.snapshot() {

@@ -236,7 +236,7 @@ func (s *Service) SinceApproval(ctx context.Context, st *State, p *order.Proposa
 	case now.Numbers != old.Numbers:
 		differences = append(differences, "some of the numbers are different")
 	case differences == nil:
-		differences = []string{"the numbers, time and carriers are unchanged; documents, warnings, other plan settings or the fleet's state changed"}
+		differences = []string{"the numbers, time and carriers are unchanged; the difference is in the documents, warnings, other plan settings or fleet state"}
 	}
 	return differences, old.By, nil
 }

@@ -160,7 +160,7 @@ func Caveats(plan *order.Plan) (lines []string) {
 		add("it flips no later than the end of its window, %s", plan.WindowClose)
 	}
 	if auto := plan.Rollback.Auto; auto != nil {
-		add("within %s of the flip it may roll back to %s automatically, once, if test calls show that the new side is broken and the old side answers", auto.Within, plan.Purpose.From())
+		add("within %s of the flip, it may roll back to %s automatically (at most once) if test calls fail on the new side and succeed on the old side", auto.Within, plan.Purpose.From())
 	}
 	var accepted []string
 	for _, a := range plan.Acknowledged {

@@ -54,9 +54,9 @@ func (st *State) CheckHold() error {
 	case st.Held() != nil:
 		return fmt.Errorf("cutover %s was already put on hold by %s", st.ID(), st.Held().By)
 	case st.Activated():
-		return fmt.Errorf("the carrier has activated order %s, so the old provider may no longer answer; let it flip, or cancel it", st.Order().ID)
+		return fmt.Errorf("the carrier has activated order %s, so the losing provider may no longer answer calls; let the cutover flip, or cancel it", st.Order().ID)
 	case st.Imminent():
-		return fmt.Errorf("cutover %s flips within seconds and can no longer be held; roll it back afterward", st.ID())
+		return fmt.Errorf("cutover %s is about to flip and can no longer be held; roll it back afterward", st.ID())
 	}
 	return nil
 }

@@ -105,13 +105,13 @@ func (p *progress) steps() (steps []Step) {
 	case Planned, Cancelled, order.RolledBack:
 		switch {
 		case p.expired:
-			add(true, "its time or window has passed", "reschedule %s --at TIME", p.cutover)
+			add(true, "choose a new time, because the planned time or window has passed", "reschedule %s --at TIME", p.cutover)
 		case p.secondPerson && p.requested && p.rehearsed && !p.armApproved:
-			add(true, "a second person's approval arms it", "approve %s", p.cutover)
+			add(true, "have a second person approve it, which also arms it", "approve %s", p.cutover)
 		case p.secondPerson && !p.rehearsed:
-			add(true, "lint, rehearse, and request the approval that arms it", "request %s", p.cutover)
+			add(true, "lint, rehearse, and request approval to arm", "request %s", p.cutover)
 			add(true, "see what blocks arming", "lint %s", p.cutover)
-			add(true, "rehearse it before it can be approved", "rehearse %s", p.cutover)
+			add(true, "run the rehearsal required for approval", "rehearse %s", p.cutover)
 		case p.secondPerson && !p.armApproved:
 			add(true, "have a second person approve it", "approve %s", p.cutover)
 		default:
@@ -124,7 +124,7 @@ func (p *progress) steps() (steps []Step) {
 	case order.Armed:
 		add(p.held, "put the flip back on the schedule", "resume %s", p.cutover)
 		add(!p.beforeWindow, "flip now", "flip %s", p.cutover)
-		add(true, "flip at another time in its window (the latest is shown)", "move %s --at %s", p.cutover, p.windowClose.UTC().Format(time.RFC3339))
+		add(true, "flip at another time in the window (the latest allowed time is shown)", "move %s --at %s", p.cutover, p.windowClose.UTC().Format(time.RFC3339))
 		add(!p.held, "postpone the flip and keep the approval", "hold %s", p.cutover)
 		add(true, "cancel the flip", "cancel %s", p.cutover)
 		approveRollback()
@@ -132,7 +132,7 @@ func (p *progress) steps() (steps []Step) {
 		add(true, "retry the cancellation", "cancel %s", p.cutover)
 	case order.Flipped:
 		if p.rollingBack {
-			add(true, "the rollback takes effect within seconds", "status %s", p.cutover)
+			add(true, "follow the rollback, which takes effect within seconds", "status %s", p.cutover)
 			break
 		}
 		approveRollback()
@@ -140,7 +140,7 @@ func (p *progress) steps() (steps []Step) {
 		add(p.purpose == order.Arrive && (p.state == routing.Activating || p.state == routing.PartiallyActive),
 			"once the port is active; the cutover then settles automatically", "orders activated %s", p.order)
 	case Settled:
-		add(true, "it is complete; to move the numbers again, create a new plan", "plan FILE")
+		add(true, "this cutover is complete; to move the numbers again, create a new plan", "plan FILE")
 	}
 	return steps
 }

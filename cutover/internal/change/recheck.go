@@ -23,7 +23,7 @@ func (s *Service) Recheck(st *State, approvals []order.Approval) []order.Approva
 			paths = s.paths(st.Order().Numbers)
 		}
 		if a.Paths != paths {
-			a.Withdrawn = "a route or destination of its numbers changed; for details: cutoverctl history NUMBER"
+			a.Withdrawn = "a route or destination changed for the cutover's numbers; for details: cutoverctl history NUMBER"
 		}
 	}
 	return approvals

@@ -265,7 +265,7 @@ func (w *Settler) WriteRecords(ctx context.Context, st *State, doc docstore.Doc[
 		return err
 	}
 	if have < connected {
-		return fmt.Errorf("cutover %s: %d of %d replicas do not have its records yet", tl.ID, connected-have, connected)
+		return fmt.Errorf("cutover %s: %d of %d replicas do not have the updated number records yet", tl.ID, connected-have, connected)
 	}
 	doc.Value = Settlement{Last: tl.Last(), Authority: tl.Final(), At: w.cfg.Service.now(), Replicas: have, Written: result.Written, Deleted: result.Gone, Attempt: doc.Value.Attempt}
 	_, err = w.settlements.Put(ctx, doc, st.Note("folded", docstore.System, docstore.Detail(doc.Value)))

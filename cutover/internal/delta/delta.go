@@ -58,7 +58,7 @@ func Between(prev, next *cutover.Revision) Delta {
 // Apply returns the revision that d describes. It fails unless prev is its predecessor.
 func (d Delta) Apply(prev *cutover.Revision) (*cutover.Revision, error) {
 	if prev == nil || prev.ID != d.Changes.Previous {
-		return nil, fmt.Errorf("revision %s is stored as changes to revision %s, which is missing", d.Changes.ID, d.Changes.Previous)
+		return nil, fmt.Errorf("revision %s is stored as a delta against revision %s, which is missing", d.Changes.ID, d.Changes.Previous)
 	}
 	next := *d.Changes
 	next.Schedule = slices.DeleteFunc(slices.Clone(prev.Schedule), func(c cutover.Cutover) bool { return slices.Contains(d.Dropped, c.ID) })

@@ -192,7 +192,7 @@ type UnreadableError struct {
 }
 
 func (e *UnreadableError) Error() string {
-	return fmt.Sprintf("document %s/%s is unreadable: %s; it was edited by hand or written by a newer release; see cutoverctl manual stuck", e.Kind, e.ID, e.Reason)
+	return fmt.Sprintf("document %s/%s is unreadable: %s. It was edited manually or written by a newer release; see cutoverctl manual stuck", e.Kind, e.ID, e.Reason)
 }
 
 func (c *Collection[T]) decode(raw *ledger.Document) (Doc[T], error) {

@@ -65,7 +65,7 @@ func New(cfg Config) (*Sender, error) {
 	host, portText, _ := net.SplitHostPort(cfg.Address)
 	port, err := strconv.Atoi(portText)
 	if err != nil {
-		return nil, fmt.Errorf("mail server %q is not a host and port", cfg.Address)
+		return nil, fmt.Errorf("mail server %q must be in host:port format", cfg.Address)
 	}
 	from, err := mail.ParseAddress(cfg.From)
 	if err != nil {

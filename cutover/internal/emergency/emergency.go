@@ -160,7 +160,7 @@ func (s *Service) resolve(r *Request) (sw Switch, skipped map[routing.PublicNumb
 	case len(sw.Numbers) == 0:
 		return sw, nil, orders.Errorf(orders.Refused, "none of these numbers can be routed to %s: %s", r.To, describe(skipped))
 	case append(known[:len(known):len(known)], sw).size() > maxNumbers:
-		return sw, nil, orders.Errorf(orders.Refused, "the emergency switches of the last three days would cover more than %d numbers", maxNumbers)
+		return sw, nil, orders.Errorf(orders.Refused, "this would exceed the limit of %d numbers in emergency switches within three days", maxNumbers)
 	}
 	return sw, skipped, nil
 }
@@ -235,7 +235,7 @@ func (s *Service) saveProblem() string {
 	if s.saveErr == nil {
 		return ""
 	}
-	return "not saved, so it does not survive a restart: " + s.saveErr.Error()
+	return "not saved to disk and will not survive a restart: " + s.saveErr.Error()
 }
 
 // Active returns the switches in effect, oldest first, each with the numbers that it still applies to.

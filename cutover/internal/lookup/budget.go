@@ -41,7 +41,7 @@ func (u *usage) usedAt(now time.Time) int {
 func (u *usage) reserve(s *Source, limit share, now time.Time) (wait time.Duration, err error) {
 	used := u.usedAt(now)
 	if used*100 >= s.DailyBudget*int(limit) {
-		return 0, fmt.Errorf("%d%% of the daily budget of %d lookups is used; raise daily_budget or wait until 00:00 UTC", limit, s.DailyBudget)
+		return 0, fmt.Errorf("%d%% of the daily budget of %d lookups has been used; raise daily_budget or wait until 00:00 UTC", limit, s.DailyBudget)
 	}
 	wait = max(0, u.Next.Sub(now))
 	*u = usage{dayOf(now), used + 1, now.Add(wait + time.Duration(float64(time.Second)/s.Rate))}

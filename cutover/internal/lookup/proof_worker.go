@@ -67,7 +67,7 @@ func (s *Service) poll(ctx context.Context, pass *docstore.Pass, st *change.Stat
 		return nil // lint reports why
 	}
 	err = state.round(probes, &gaining, s.now(), set.Poll, s.asker(ctx, set, urgentShare))
-	s.log.Failure("cannot poll for port", err, "cutover", st.ID())
+	s.log.Failure("cannot poll for port completion", err, "cutover", st.ID())
 	if pass.At(state.next); !state.proven {
 		return nil
 	}

@@ -179,8 +179,8 @@ func (s *Service) resolve(ctx context.Context, set *setup, record *routing.Numbe
 		return err
 	}
 	n := record.PublicNumber
-	text := fmt.Sprintf("%s has moved from (%s) to (%s) without a released port-out. Confirm it with cutoverctl lookup %[1]s, ask the customer, "+
-		"and if the port is unauthorized, ask your carrier for a snapback today. If the new network is your own carrier's, add it to lookups.providers under %[4]q",
+	text := fmt.Sprintf("%s has moved from (%s) to (%s) without a released port-out. Confirm with cutoverctl lookup %[1]s and contact the customer. "+
+		"If the port is unauthorized, ask your carrier for a snapback today. If the new network belongs to your own carrier, add it to lookups.providers under %[4]q",
 		n, old.Owner.describe(), t.Owner.describe(), h.ours.Name)
 	var pages int
 	if err := s.updateCursor(ctx, func(c *cursor) {
@@ -193,7 +193,7 @@ func (s *Service) resolve(ctx context.Context, set *setup, record *routing.Numbe
 		return err
 	}
 	if pages == maxDailyPages {
-		text += ". Further numbers that move today are logged in the journal without an alert"
+		text += ". Any other numbers that move today will be logged in the journal without an alert"
 	}
 	note := ledger.Note{Kind: alertKind, Who: author,
 		Detail: docstore.Detail(docstore.Fields{"text": text, "page": pages <= maxDailyPages, "public_number": n, "from": old.Owner, "to": t.Owner})}

@@ -54,7 +54,7 @@ func (s *Service) LookUp(ctx context.Context, name string, numbers order.Numbers
 	case len(set.sources) == 0:
 		return r, orders.Errorf(NoSource, "lookups.sources has no source named %.80q", name)
 	case len(numbers) == 0 || len(numbers) > limit:
-		return r, orders.Errorf(orders.Invalid, "numbers: got %d; look up 1 to %d at a time", len(numbers), limit)
+		return r, orders.Errorf(orders.Invalid, "numbers: got %d, but a lookup accepts 1 to %d at a time", len(numbers), limit)
 	}
 	open, err := s.cfg.Orders.Open(ctx)
 	if err != nil {

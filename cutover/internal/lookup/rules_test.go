@@ -176,7 +176,7 @@ func TestSurvey(t *testing.T) {
 	if f := s.facts(o, plan, &settings); asked != 105 || len(f.Numbers) != 100 || f.Numbers[99].Number != number+999 || f.Numbers[0].NotLosing || f.NoProof != "" {
 		t.Errorf("%d lookups for %d numbers: %+v, %q", asked, len(f.Numbers), f.Numbers[0], f.NoProof)
 	}
-	if f := s.facts(o, plan, &Settings{PerOrder: 100}); !strings.Contains(f.NoProof, "no LRN or SPID of south") {
+	if f := s.facts(o, plan, &Settings{PerOrder: 100}); !strings.Contains(f.NoProof, "no LRN or SPID for south") {
 		t.Errorf("without providers: %q", f.NoProof)
 	}
 	s = s.update(o, &settings, s.Next, from("R", s.Next))

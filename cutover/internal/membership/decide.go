@@ -81,7 +81,7 @@ func decide(s situation) (votes []cutover.MemberID, actions []action) {
 		case s.remove && reachable && 2*current >= members: // a minority does not stop the others
 			actions = append(actions, action{fence, o.edge, "it lost contact with Redis and was fenced"})
 		case 2*agreed > members:
-			actions = append(actions, action{evict, o.edge, fmt.Sprintf("%d of %d edges have not heard from it by any path for %s", agreed, members, removeAfter)})
+			actions = append(actions, action{evict, o.edge, fmt.Sprintf("%d of %d edges have had no contact with it, directly or through Redis, for %s", agreed, members, removeAfter)})
 		case o.sinceBeat >= removeAfter+runner.Missing: // votes have had time to arrive
 			actions = append(actions, action{page, o.edge, s.obstacle(o, reachable)})
 		}
@@ -103,11 +103,11 @@ func (s situation) votesAgainst(edge cutover.MemberID) (n int) {
 func (s situation) obstacle(o observation, reachable bool) string {
 	switch {
 	case !s.remove:
-		return "cutover.silent_edge is wait"
+		return "cutover.silent_edge is set to wait"
 	case reachable:
 		return "most edges have lost contact with Redis"
 	case !o.fenceable:
 		return "it was not reachable directly, so it may still be running; see edge.peer_listen"
 	}
-	return "no majority of the fleet agrees that it is down"
+	return "a majority of the fleet has not confirmed that it is down"
 }

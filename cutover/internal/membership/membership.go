@@ -151,7 +151,7 @@ func (s *Service) supervise(ctx context.Context) {
 	votes, actions := decide(state)
 	s.votes.Store(&votes)
 	for _, a := range actions {
-		s.cfg.Log.Failure("cannot handle an edge that is not responding", s.carryOut(ctx, a), "member", a.edge)
+		s.cfg.Log.Failure("cannot handle unresponsive edge", s.carryOut(ctx, a), "member", a.edge)
 	}
 	s.dropOffEdges(ctx, &view, state.observers)
 }
@@ -178,7 +178,7 @@ func (s *Service) carryOut(ctx context.Context, a action) (err error) {
 	case page:
 		key := fmt.Sprintf("edge_silent/%s/%d", a.edge, s.directory.lastBeat(a.edge).Unix())
 		if s.paged[a.edge] != key {
-			text := fmt.Sprintf("%s is not responding and blocks all cutover changes. It is not removed automatically because %s. Start it, or if it is permanently gone: %s", name, a.reason, a.edge.OffCommand())
+			text := fmt.Sprintf("%s is not responding and is blocking all cutover changes. It was not removed automatically because %s. Start it, or if it is permanently gone: %s", name, a.reason, a.edge.OffCommand())
 			if err = s.cfg.Alert(ctx, "fleet", key, docstore.Alert("edge_silent", text)); err == nil {
 				s.paged[a.edge] = key
 			}
@@ -196,7 +196,7 @@ func (s *Service) carryOut(ctx context.Context, a action) (err error) {
 	delete(s.paged, a.edge)
 	text := name + " was removed from the fleet: " + a.reason
 	if a.kind == evict {
-		text += ". Make sure that it is stopped: if it is running, it routes by outdated cutovers"
+		text += ". Make sure that it is stopped; otherwise it may route calls using outdated cutovers"
 	}
 	return s.cfg.Alert(ctx, "fleet", "edge_removed/"+string(a.edge), docstore.Alert("edge_removed", text))
 }

@@ -91,7 +91,7 @@ func (e *Evidence) Count(ctx context.Context, who, id string, signal order.Signa
 		return order.Verdict{}, err
 	case verdict.Met:
 		// The signal is stored, so it is accepted. The worker retries a flip that fails.
-		e.log.Failure("cannot flip a proven port yet", e.flipIfProven(ctx, st), "cutover", id)
+		e.log.Failure("port confirmed, but cannot flip yet", e.flipIfProven(ctx, st), "cutover", id)
 	case signal.Seen && verdict.News:
 		return verdict, e.alertOnCalls(ctx, st, &verdict)
 	}
@@ -124,9 +124,9 @@ func (e *Evidence) alertOnCalls(ctx context.Context, st *change.State, v *order.
 	advice := "ask the provider whether the port is done; if it is, flip now: cutoverctl flip " + id
 	switch {
 	case v.Counts:
-		return e.alert(ctx, st, "native_call", id, "calls to numbers of cutover "+id+" have begun to arrive natively (cutoverctl evidence "+id+"). It flips automatically once the networks and numbers that its plan requires have been seen. To flip earlier, "+advice)
+		return e.alert(ctx, st, "native_call", id, "calls to numbers in cutover "+id+" have begun to arrive natively (cutoverctl evidence "+id+"). The cutover flips automatically once calls have been seen from enough networks and to enough numbers to satisfy its plan. To flip earlier, "+advice)
 	case v.Early:
-		return e.alert(ctx, st, "ported_early", id, "calls to numbers of cutover "+id+" are arriving natively from several networks ahead of schedule (cutoverctl evidence "+id+"): "+advice)
+		return e.alert(ctx, st, "ported_early", id, "calls to numbers in cutover "+id+" are arriving natively from several networks ahead of schedule (cutoverctl evidence "+id+"): "+advice)
 	}
 	return nil
 }
@@ -240,7 +240,7 @@ func (e *Evidence) checkFleet(ctx context.Context, st *change.State) error {
 	for _, b := range beats {
 		if st.Status.Now.Sub(b.At) > runner.Missing && slices.Contains(orders.LiveMembers(&st.Status), b.Edge) {
 			id := string(st.ID())
-			text := fmt.Sprintf("the port of cutover %s is complete, but it cannot flip while %s is not responding. It flips when that edge returns or is removed. If it is permanently gone: %s", id, b.Edge.Name(), b.Edge.OffCommand())
+			text := fmt.Sprintf("the port for cutover %s is complete, but the cutover cannot flip while %s is not responding. It will flip when that edge returns or is removed. If the edge is permanently gone: %s", id, b.Edge.Name(), b.Edge.OffCommand())
 			key := id + "/" + string(b.Edge)
 			if _, paged := e.blocked.Load(key); !paged {
 				if err := e.alert(ctx, st, "flip_blocked", key, text); err != nil {

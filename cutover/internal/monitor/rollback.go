@@ -78,7 +78,7 @@ func (j *Judge) considerRollback(ctx context.Context, w *watched, doc docstore.D
 			return docstore.IgnoreConflict(err)
 		}
 		_, err := j.record(ctx, w.State, doc, "auto_rollback_refused", docstore.Fields{"page": true},
-			fmt.Sprintf("the new side of cutover %s is broken, and it will not roll back automatically: %s; decide whether to roll back", w.ID(), blocked))
+			fmt.Sprintf("the new side of cutover %s is broken, and the cutover will not roll back automatically: %s. Decide whether to roll back manually", w.ID(), blocked))
 		return docstore.IgnoreConflict(err)
 	}
 	*r = AutoRollback{State: RollbackRunning, At: w.Status.Now, Revision: runner.NewRevisionID()}
@@ -212,7 +212,7 @@ func (j *Judge) continueRollback(ctx context.Context, doc docstore.Doc[Watch]) e
 	case overtaken:
 		return j.finishRollback(ctx, st, doc, "the cutover was changed in the meantime")
 	case expired:
-		return j.finishRollback(ctx, st, doc, fmt.Sprintf("the fleet did not accept it within %s: %s", submitWindow, cmp.Or(r.Rejection, why, "no response")))
+		return j.finishRollback(ctx, st, doc, fmt.Sprintf("the fleet did not accept the rollback within %s: %s", submitWindow, cmp.Or(r.Rejection, why, "no response")))
 	case rejected:
 		doc.Value.Rollback.Revision = runner.NewRevisionID()
 		if doc, err = j.watches.Put(ctx, doc, ledger.Note{}); err != nil {

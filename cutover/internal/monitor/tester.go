@@ -174,7 +174,7 @@ func (t *Tester) callThroughCarrier(ctx context.Context, r *testRun, w *watched,
 	switch c.Call, c.Uncalled = nil, ""; {
 	case ctx.Err() != nil: // this edge is stopping
 	case len(missing) > 0:
-		c.Uncalled = fmt.Sprintf("edges %v did not confirm that they would recognize a test call through a carrier", missing)
+		c.Uncalled = fmt.Sprintf("edges %v did not confirm that they are ready for a test call through a carrier", missing)
 	default:
 		c.Returns(t.now(), call.Number, result, text)
 	}
@@ -198,7 +198,7 @@ func (t *Tester) evaluate(ctx context.Context, w *watched, call *watch.CarrierCa
 		return true
 	})
 	if len(missing) > 0 {
-		return watch.Unclear, fmt.Sprintf("edges %v did not report whether they received it", missing)
+		return watch.Unclear, fmt.Sprintf("edges %v did not report whether they received the call", missing)
 	}
 	return watch.Returned(placed, arrivals, otherCalls)
 }

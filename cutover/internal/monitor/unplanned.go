@@ -85,7 +85,7 @@ func (u *Unplanned) Report(ctx context.Context, n routing.PublicNumber, known bo
 		}
 		of, text := of, advice
 		if doc.Value = *next; overflowed {
-			of, text = "", fmt.Sprintf("calls for more than %d numbers without a cutover have begun to arrive within a day, and further ones are not reported individually; ask your provider which numbers it sends here, and why", MaxDailyAlerts)
+			of, text = "", fmt.Sprintf("calls started arriving for more than %d numbers without a cutover in the last 24 hours. Additional numbers are not reported individually. Ask your provider which numbers it routes here and why", MaxDailyAlerts)
 		}
 		note = ledger.Note{Kind: UnplannedKind, Who: Author, Order: string(of),
 			Detail: docstore.Detail(docstore.Fields{"text": text, "page": true, "public_number": n.String(), "networks": networks})}
@@ -126,7 +126,7 @@ func (l alertLog) add(subject string, now time.Time) (next *alertLog, overflowed
 // explainUnplanned returns the order that contains n, if any, and advice for the operator.
 func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all []orders.Order, plans []orders.Plan) (order.ID, string) {
 	intro := fmt.Sprintf("calls to %s are arriving from %s as if it had been ported here", n, strings.Join(networks, " and "))
-	const ask = "; ask the provider whether the port is done, and if it is, "
+	const ask = ". Ask the provider whether the port is done. If it is, "
 	similar, canceled := "", order.ID("")
 	for i := range all {
 		switch o := &all[i].Value.Order; {
@@ -136,23 +136,23 @@ func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all
 		case o.Numbers.Has(n):
 			for j := range plans {
 				if p := &plans[j].Value; p.Plan.Order == o.ID && p.Plan.Purpose == order.Arrive && p.Ended == "" {
-					return o.ID, fmt.Sprintf("%s, and cutover %s of order %s is not armed%sarm it and flip: cutoverctl status %s", intro, p.Plan.ID, o.ID, ask, p.Plan.ID)
+					return o.ID, fmt.Sprintf("%s, but cutover %s of order %s is not armed%sarm and flip the cutover: cutoverctl status %s", intro, p.Plan.ID, o.ID, ask, p.Plan.ID)
 				}
 			}
-			return o.ID, fmt.Sprintf("%s, and order %s has no cutover%splan one that flips now: cutoverctl plan FILE", intro, o.ID, ask)
+			return o.ID, fmt.Sprintf("%s, but order %s has no cutover%splan an immediate cutover: cutoverctl plan FILE", intro, o.ID, ask)
 		case similar == "":
 			if m := oneDigitOff(o.Numbers, n); m != 0 {
-				similar = fmt.Sprintf("; order %s has %s, which differs in one digit: if the wrong number was ported, ask the provider for a snapback today", o.ID, m)
+				similar = fmt.Sprintf(". Order %s has %s, which differs by one digit. If the wrong number was ported, ask the provider for a snapback today", o.ID, m)
 			}
 		}
 	}
 	switch {
 	case canceled != "":
-		return canceled, fmt.Sprintf("%s, and order %s was canceled; ask the provider whether the port was done anyway, and if it was, plan it again: cutoverctl plan FILE", intro, canceled)
+		return canceled, fmt.Sprintf("%s, but order %s was canceled. Ask the provider whether the port was done anyway. If it was, plan the cutover again: cutoverctl plan FILE", intro, canceled)
 	case !known:
-		return "", intro + ", and are rejected because it has no number record" + similar + "; ask the provider why it sends them, and if the number is yours, import it: sipedge numbers import FILE"
+		return "", intro + ". The calls are rejected because there is no number record" + similar + ". Ask the provider why it sends these calls. If the number is yours, import it: sipedge numbers import FILE"
 	}
-	return "", intro + ", and it is in no order" + similar + "; ask the provider whether it was ported, and if it was, plan a cutover: cutoverctl plan FILE"
+	return "", intro + ", but the number is not in any order" + similar + ". Ask the provider whether the number was ported. If it was, plan a cutover: cutoverctl plan FILE"
 }
 
 // oneDigitOff returns a number in the list that differs from n in one digit, or 0.

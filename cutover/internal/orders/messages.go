@@ -193,9 +193,9 @@ func (m *Messenger) Preview(ctx context.Context, id string, kind order.MessageKi
 	case current:
 		return Preview{}, Errorf(NoMessage, "order %s has no message for its current state", id)
 	case kind == order.WasRefused:
-		return Preview{}, Errorf(NoMessage, "cannot preview the refused message: order %s has no open rejection", id)
+		return Preview{}, Errorf(NoMessage, "cannot preview the \"refused\" message: order %s has no open rejection", id)
 	case kind == order.DateIs && o.FOC == nil:
-		return Preview{}, Errorf(NoMessage, "cannot preview the date message: order %s has no FOC date", id)
+		return Preview{}, Errorf(NoMessage, "cannot preview the \"date\" message: order %s has no FOC date", id)
 	default:
 		if msg = (order.Message{Kind: kind}); kind == order.DateIs {
 			msg.Due, msg.Until = o.FOC.Due, o.FOC.Until

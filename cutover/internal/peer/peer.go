@@ -124,7 +124,7 @@ func (n *Network) post(ctx context.Context, base, method string, text []byte) ([
 		return nil, fmt.Errorf("%s returned %s", request.Host, reply.Status)
 	}
 	if text, err = aead.Open(nil, nil, body, responseTo(sealed)); err != nil {
-		return nil, errors.New("the response from " + request.Host + " is not authentic")
+		return nil, errors.New("the response from " + request.Host + " failed authentication")
 	}
 	return text, nil
 }

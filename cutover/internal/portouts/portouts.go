@@ -109,7 +109,7 @@ func (s *Service) Enter(ctx context.Context, who, id string, in Entry) (err erro
 	switch old := &doc.Value; {
 	case !doc.Exists():
 	case old.ID != r.ID && !delivered(old):
-		return orders.Errorf(orders.Refused, "order %s already has a port-out request whose answer has not reached %s; use a separate order for this one", id, old.Carrier)
+		return orders.Errorf(orders.Refused, "order %s already has a port-out request, and its answer has not reached %s yet; use a separate order for the new request", id, old.Carrier)
 	case old.ID == r.ID && (r.ID != "" || !delivered(old)): // without an ID, anything after an answer is a new request
 		r = merge(old, r, in.Received != nil || in.Until != "")
 	}

@@ -87,7 +87,7 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	case !r.Gone.IsZero():
 		return fmt.Sprintf("%s reports that the numbers of order %s have ported out; plan a cutover with purpose: port_out for them", r.Carrier, id)
 	case byCarrier && a.Release:
-		return fmt.Sprintf("%s is releasing the numbers of order %s, although no operator released them; if that is wrong, call its porting team immediately (%s)", r.Carrier, id, cmp.Or(r.Key, r.ID))
+		return fmt.Sprintf("%s is releasing the numbers of order %s, although no operator released them. If this is unexpected, call the carrier's porting team immediately (%s)", r.Carrier, id, cmp.Or(r.Key, r.ID))
 	case byCarrier:
 		return fmt.Sprintf("refused or withdrawn at %s: the numbers stay", r.Carrier)
 	}
@@ -98,7 +98,7 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	switch r.StateAt(now) {
 	case portout.Telling:
 		if r.Calls && now.Before(r.Until.UTC) {
-			return fmt.Sprintf("%s will receive the answer from %s with its next query; it queries every few minutes until %s", r.Carrier, a.By.Name, r.Until)
+			return fmt.Sprintf("%s will receive the answer from %s the next time it polls (every few minutes until %s)", r.Carrier, a.By.Name, r.Until)
 		}
 		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s; delivery is being retried, or you can answer the carrier directly", r.Carrier, a.By.Name, r.Until)
 	case portout.Refused:
@@ -106,9 +106,9 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	case portout.Released:
 		return fmt.Sprintf("released by %s: the numbers port out on the FOC date", a.By.Name)
 	case portout.Lapsed:
-		return fmt.Sprintf("%s, and the deadline passed at %s. They will port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
+		return fmt.Sprintf("%s, and the deadline passed at %s. The numbers will port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
 	case portout.Proposed:
 		return fmt.Sprintf("%s, and %s wants to release them. A second person must confirm with cutoverctl orders release %s. Without an answer, they are released at %s", intro, r.Proposed.By.Name, id, r.Until)
 	}
-	return fmt.Sprintf("%s. Without an answer, they are released at %s: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
+	return fmt.Sprintf("%s. Without an answer, they are released at %s. To answer: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
 }

@@ -125,7 +125,7 @@ func Judge(s *Situation) Verdict {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
 	case len(broken) > 0 && !undecided:
-		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail only from there (%s)", failing(v.Edges), strings.Join(broken, "; "))
+		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail there but not from other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
 		v.Finding, v.Says = Worse, "calls fail more often than on the old side: "+compared(&v)
 	case run.alarming(s.Now):
@@ -191,7 +191,7 @@ func failing(edges []Edge) string {
 func wellSince(v *Verdict, placed int) string {
 	failed, customers := failedTests(v.Edges), "no customer call has ended yet"
 	if v.After.Busy > 0 {
-		customers = fmt.Sprintf("none of %d customer calls was answered", v.After.Busy)
+		customers = fmt.Sprintf("all %d customer calls were busy or unanswered", v.After.Busy)
 	}
 	switch calls := v.After.well() + v.After.poor(); {
 	case calls == 0 && failed == 0:
@@ -199,7 +199,7 @@ func wellSince(v *Verdict, placed int) string {
 	case calls == 0:
 		return fmt.Sprintf("%d of %d test calls succeeded, and %s", placed-failed, placed, customers)
 	case v.After.poor() == 0:
-		return fmt.Sprintf("none of %d calls failed since the flip", calls)
+		return fmt.Sprintf("none of the %d calls since the flip failed", calls)
 	}
 	return "calls fail no more often than before, " + compared(v)
 }

@@ -117,7 +117,7 @@ func TestShortTestCallsDoNotPage(t *testing.T) {
 func TestUnansweredCallsAreNotCalledAbsent(t *testing.T) {
 	l := newLine()
 	l.receive(time.Second, Calls{Busy: 200})
-	if want := "none of 200 customer calls was answered"; !strings.HasSuffix(l.verdict.Says, want) {
+	if want := "all 200 customer calls were busy or unanswered"; !strings.HasSuffix(l.verdict.Says, want) {
 		t.Errorf("got %q, want it to end in %q", l.verdict.Says, want)
 	}
 }

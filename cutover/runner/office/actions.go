@@ -110,7 +110,7 @@ func (f Office) act(ctx context.Context, by admin.Person, id string, action orde
 	if err != nil {
 		return admin.Changed{}, problem(err)
 	}
-	view := admin.Changed{State: "committed", Revision: admin.RevisionRef{ID: string(batch.Revision)}, Says: "every edge has saved the change and no longer needs Redis to carry it out"}
+	view := admin.Changed{State: "committed", Revision: admin.RevisionRef{ID: string(batch.Revision)}, Says: "every edge has saved the change and no longer needs Redis to apply it"}
 	if made := result.Change; made != nil {
 		outlook := "no flip is scheduled"
 		if tl := made.Revision.Cutover(c.State.ID()); tl != nil && tl.Last().After(f.store.Now()) {

@@ -77,7 +77,7 @@ func TestAnArmedCutoverHasOtherNumbers(t *testing.T) {
 	theirs.Set(o)
 	for range 2 {
 		p, err := h.ImportOrder(t.Context(), anna, admin.OrderImport{From: "telnyx:77"})
-		if err != nil || !strings.Contains(p.Order.CarrierOrder.Problem, "cancel it with cutoverctl cancel o-1, and import the new list") {
+		if err != nil || !strings.Contains(p.Order.CarrierOrder.Problem, "Cancel it with cutoverctl cancel o-1, then import the new list") {
 			t.Fatalf("%+v %v", p.Order.CarrierOrder, err)
 		}
 	}

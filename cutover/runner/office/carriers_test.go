@@ -340,7 +340,7 @@ func TestForgedWebhooksCostNothing(t *testing.T) {
 			t.Fatalf("webhook %d: %d", i, w.Code)
 		}
 	}
-	if n := strings.Count(log.String(), "\n"); n != 1 || !strings.Contains(log.String(), "compare webhook in carriers.accounts") {
+	if n := strings.Count(log.String(), "\n"); n != 1 || !strings.Contains(log.String(), "check the webhook settings in carriers.accounts") {
 		t.Errorf("%d lines in the log: %.500s", n, &log)
 	}
 	after, err := h.db.links.read(t.Context(), "telnyx-77")

@@ -191,7 +191,7 @@ func resolveEdge(name string, s *ledger.Status, beats []runner.Beat) (cutover.Me
 	case len(missed) == 0:
 		return "", admin.NewProblem(http.StatusConflict, "edge_alive", "edge %.80s is still running or was already declared off; check: cutoverctl edges", name)
 	case len(missed) > 1:
-		return "", admin.NewProblem(http.StatusConflict, "edge_ambiguous", "edge %.80s matches several identities: %v; use the full one", name, missed)
+		return "", admin.NewProblem(http.StatusConflict, "edge_ambiguous", "edge %.80s matches several identities: %v; specify the full identity", name, missed)
 	}
 	return missed[0], nil
 }

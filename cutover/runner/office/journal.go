@@ -42,7 +42,7 @@ func (f Office) Verify(ctx context.Context) (admin.JournalVerdict, error) {
 		if g.After == "" {
 			view.Gaps = append(view.Gaps, "Redis lost all entries before "+g.Resumes+". To restore them: cutoverctl restore FILE")
 		} else {
-			view.Gaps = append(view.Gaps, "entries up to "+g.After+" were restored from a backup; any between that and "+g.Resumes+" are lost")
+			view.Gaps = append(view.Gaps, "entries up to "+g.After+" were restored from a backup; any entries between that point and "+g.Resumes+" are lost")
 		}
 	}
 	for _, l := range v.Lost {

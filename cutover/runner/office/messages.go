@@ -82,7 +82,7 @@ func (f Office) undeliverable(id string, d *order.Details, history []orders.Chan
 	case !m.Enabled():
 		return []admin.Notice{{Name: "messages_off", Text: "this contact will not receive messages until customers.smtp or customers.webhook is set in the edge's configuration"}}
 	case len(m.Channels(d)) == 0:
-		return []admin.Notice{{Name: "messages_off", Text: "this contact will not receive messages because the address is not an email address and customers.webhook is not set"}}
+		return []admin.Notice{{Name: "messages_off", Text: "this contact will not receive messages because it has no email address and customers.webhook is not set"}}
 	case lastEmail.Failed:
 		return []admin.Notice{{Name: "message_failed", Text: fmt.Sprintf("the mail server rejected the last email to %s: %s", lastEmail.To, lastEmail.Problem), Next: []admin.Next{
 			{Command: "cutoverctl orders contact " + id + " ADDRESS", For: "correct the address"},

@@ -83,9 +83,9 @@ func orderStep(o *order.Order, view *admin.Order) *admin.Next {
 	case st == routing.CancelPending:
 		return nextStep("once the carriers confirm the cancellation", "orders cancelled %s", o.ID)
 	case st == routing.Rejected || st == routing.ROCDeclined:
-		return nextStep("once it is corrected and resubmitted", "orders submit %s", o.ID)
+		return nextStep("once the order is corrected and resubmitted", "orders submit %s", o.ID)
 	case len(o.Exceptions) > 0:
-		return nextStep("once it is resolved", "orders clear %s %s --reason TEXT", o.ID, o.Exceptions[0].Kind)
+		return nextStep("once the exception is resolved", "orders clear %s %s --reason TEXT", o.ID, o.Exceptions[0].Kind)
 	case !o.InIntake():
 		return nil
 	}
@@ -102,7 +102,7 @@ func intakeStep(o *order.Order) *admin.Next {
 	case o.Validation.State == order.Failed:
 		return validate
 	case st == routing.NoPort || st == routing.Draft || st == routing.Validating || st == routing.LOAReady:
-		return nextStep("once it is sent to the losing provider", "orders submit %s", o.ID)
+		return nextStep("once the order is sent to the losing provider", "orders submit %s", o.ID)
 	case o.FOC == nil:
 		return nextStep("once the FOC arrives", "orders foc %s TIME", o.ID)
 	case o.Validation.State != order.Validated:

@@ -25,11 +25,11 @@ func TestCarriersActivate(t *testing.T) {
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.Add(9 * time.Hour), "between 6:00 and 20:00 UTC"},
 		{"telnyx", "+12025550100", "foc-date-confirmed", true, due.AddDate(0, 0, -1), "these numbers before 2026-03-03"},
 		{"bandwidth", "+18005550100", "FOC", false, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
-		{"bandwidth", "+12025550100", "FOC", false, due, "neither toll-free nor"},
+		{"bandwidth", "+12025550100", "FOC", false, due, "requires a toll-free order or an automated port"},
 		{"bandwidth", "+12025550100", "FOC", true, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
 		{"bandwidth", "+12025550100", "FOC", true, due.Add(11 * time.Hour), "between 5:00 and 22:00"},
 		{"sinch", "+12025550100", "CONFIRMED", true, due, "POST /v2/projects/20/orders/portIns/77/activate"},
-		{"sinch", "+12025550100", "CONFIRMED", false, due, "all numbers activate together"},
+		{"sinch", "+12025550100", "CONFIRMED", false, due, "all numbers must activate together"},
 		{"twilio", "+12025550100", "In Progress", true, due, "cannot activate order"},
 	} {
 		sim := carriersim.New(c.kind, "secret")

@@ -35,7 +35,7 @@ const sampleSize = 5
 // Diagnose verifies an account with GET requests, apart from the one for an OAuth token.
 func (c *Client) Diagnose(ctx context.Context) []Step {
 	if !c.ListsOrders() {
-		return []Step{{Name: "orders", Result: Skipped, Summary: "this type has no order list; try cutoverctl orders import CARRIER:ORDER --dry-run"}}
+		return []Step{{Name: "orders", Result: Skipped, Summary: "this carrier type cannot list orders; try cutoverctl orders import CARRIER:ORDER --dry-run"}}
 	}
 	orders, err := c.Orders(ctx)
 	var token *TokenError
@@ -83,7 +83,7 @@ func failure(name string, err error) Step {
 	case errors.As(err, &refused):
 		s.Summary = "HTTP " + refusal(refused.Status, "")
 	case errors.As(err, &later):
-		s.Summary = "the carrier is not responding, or is limiting requests"
+		s.Summary = "the carrier is not responding or is rate limiting requests"
 	}
 	return s
 }

@@ -13,7 +13,7 @@ import (
 // errors are returned as *LaterError.
 func (c *Client) Get(ctx context.Context, target string) (status int, body []byte, err error) {
 	if u, err := url.Parse(target); err != nil || u.Scheme != c.base.Scheme || u.Host != c.base.Host {
-		return 0, nil, fmt.Errorf("the URL is not on the host of %s", c.account.Carrier)
+		return 0, nil, fmt.Errorf("the URL does not match the API host configured for %s", c.account.Carrier)
 	}
 	return c.do(ctx, &carrier.Request{Method: http.MethodGet}, target)
 }
