@@ -40,6 +40,19 @@ func TestOverridesAreListedAndAnnounced(t *testing.T) {
 	}
 }
 
+func TestIdleOutboxesAreRarelyRead(t *testing.T) {
+	var p pace
+	var read []int
+	for second := range 25 {
+		if p.due(uint64(second/15), time.Unix(int64(second), 0)) { // one write, after 15 seconds
+			read = append(read, second)
+		}
+	}
+	if want := []int{0, 10, 15, 16, 17, 18}; !slices.Equal(read, want) {
+		t.Errorf("read after %v seconds, want %v", read, want)
+	}
+}
+
 func TestBatchOfAKilledProcessIsJournaled(t *testing.T) {
 	began := time.Date(2026, 3, 3, 0, 0, 0, 0, time.UTC)
 	c := cursor{map[int]string{}, map[string]openBatch{}}

@@ -18,6 +18,10 @@ const (
 	cursorID   = "cursor"
 	// batchTimeout is how long a batch may run before it is journaled as unfinished.
 	batchTimeout = 15 * time.Minute
+	// Reading the outboxes takes one command per partition. After linger without a write, they are
+	// read only once per idleInterval, which finds batches that changed nothing.
+	linger       = 3 * time.Second
+	idleInterval = 10 * time.Second
 )
 
 // cursor is the fleet's position in the outboxes.
@@ -39,6 +43,24 @@ type Relay struct {
 
 	cursor   cursor
 	revision ledger.Expect // of the cursor; Any if it has to be read again
+	pace     pace
+}
+
+// pace decides when the outboxes are worth reading.
+type pace struct {
+	writes       uint64
+	active, read time.Time
+}
+
+func (p *pace) due(writes uint64, now time.Time) bool {
+	if writes != p.writes {
+		p.writes, p.active = writes, now
+	}
+	if now.Sub(p.active) > linger && now.Sub(p.read) < idleInterval {
+		return false
+	}
+	p.read = now
+	return true
 }
 
 // NewRelay returns a Relay. It only reads from numbers.
@@ -47,11 +69,15 @@ func NewRelay(numbers *feed.Store, chain *ledger.Ledger) (*Relay, error) {
 	return &Relay{numbers: numbers, docs: docs}, err
 }
 
-// Copy journals the next events. now is store time. Calls must not overlap.
-func (r *Relay) Copy(ctx context.Context, now time.Time) error {
+// Copy journals the next events. now is store time, and writes counts the writes to number records
+// that this edge has seen. Calls must not overlap.
+func (r *Relay) Copy(ctx context.Context, now time.Time, writes uint64) error {
+	if !r.pace.due(writes, time.Now()) {
+		return nil
+	}
 	err := r.copy(ctx, now)
 	if err != nil {
-		r.revision = ledger.Any
+		r.revision, r.pace.active = ledger.Any, time.Now()
 	}
 	if conflict := new(ledger.ConflictError); errors.As(err, &conflict) {
 		return nil // another edge is ahead
@@ -75,6 +101,7 @@ func (r *Relay) copy(ctx context.Context, now time.Time) error {
 		}
 	}
 	if len(events) > 0 { // the end of an open batch may be on the next page
+		r.pace.active = time.Now()
 		return nil
 	}
 	if n, ok := r.cursor.abandon(now); ok {

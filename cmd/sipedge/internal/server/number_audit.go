@@ -35,8 +35,12 @@ func openNumberAudit(rdb redis.UniversalClient, prefix string, table *routing.Ta
 	return a, err
 }
 
-func (a *numberAudit) start(ctx context.Context, g *errgroup.Group, log *slog.Logger) {
-	for name, job := range map[string]func(context.Context, time.Time) error{"journal number changes": a.relay.Copy, "announce overrides": a.announcer.Announce} {
+func (a *numberAudit) start(ctx context.Context, g *errgroup.Group, numbers *feed.Feed, log *slog.Logger) {
+	relay := func(ctx context.Context, now time.Time) error {
+		stats := numbers.Stats()
+		return a.relay.Copy(ctx, now, stats.Applied+stats.Overtaken)
+	}
+	for name, job := range map[string]func(context.Context, time.Time) error{"journal number changes": relay, "announce overrides": a.announcer.Announce} {
 		g.Go(func() error {
 			return everySecond(ctx, log, name, func(ctx context.Context) error { return job(ctx, a.now()) })
 		})

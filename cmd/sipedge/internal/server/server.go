@@ -204,7 +204,7 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error { return files.logFailures(background, log) })
 	g.Go(func() error { return SaveUnknownSources(background, cfg, edge, log) })
 	telemetry.start(background, g)
-	audit.start(background, g, log)
+	audit.start(background, g, numbers, log)
 	g.Go(func() error {
 		defer stopBackground()
 		if restored && feed.Reach(ctx, rdb, redisWait/4) != nil {
