@@ -92,7 +92,7 @@ func (b Blocked) Error() string {
 		case WhyWitness:
 			all = append(all, fmt.Sprintf("no active member of revision %s has reported, so later revisions may be missing. Start one of those edges, or if none is left: cutoverctl store init --reason \"no edge is left\"", o.Revision))
 		default:
-			all = append(all, "Redis is not initialized, and no edge has data to recover. For a new installation: cutoverctl store init --reason \"the first start\"; to restore a backup: cutoverctl restore FILE")
+			all = append(all, "Redis is not initialized, and no edge has data to recover. For a new installation: cutoverctl store init --reason \"initial setup\"; to restore a backup: cutoverctl restore FILE")
 		}
 	}
 	return "recovery is blocked: " + strings.Join(all, "; ")

@@ -246,7 +246,7 @@ func TestApprovalsAndLinksEndWithTheirBasis(t *testing.T) {
 		}
 	}
 	p.does(anna, 0, 0, "numbers", "set", "+12025550001", "speakops_route=speakops-main")
-	refused("a route or destination of its numbers changed")
+	refused("a route or destination changed for the cutover's numbers")
 
 	p.does(bo, 0, 0, "approve", "c-7", "--yes")
 	link := "/console/look/" + answer[admin.ViewLink](p, bo, 0, "links", "make", "c-7").Secret

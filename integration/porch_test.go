@@ -223,7 +223,7 @@ func TestClientCertificates(t *testing.T) {
 		{"certificate, expired", byCertificate, certificate(ca, wholesale, old), false, "the client certificate expired on 20"},
 		{"certificate, other authority", byCertificate, certificate(other, wholesale, plain), false, "was issued by a CA that is not in client_ca"},
 		{"certificate, self-signed", byCertificate, certificate(new(authority), wholesale, plain), false, "is self-signed"},
-		{"certificate, wildcard", byCertificate, certificate(ca, "*.wholesale.example", plain), false, "does not name " + wholesale},
+		{"certificate, wildcard", byCertificate, certificate(ca, "*.wholesale.example", plain), false, "was not issued for " + wholesale},
 		{"certificate, nothing", byCertificate, nil, false, ""},
 	} {
 		var cfg *tls.Config

@@ -118,7 +118,7 @@ func TestAuditByTheJournal(t *testing.T) {
 	}
 	late := auditFiles(t, map[string][]string{"b/records/decisions.jsonl": {`EDGE b CALL c3 SIDE legacy z9hG4bK1 b3 ` + at("10:00:01")}})
 	code, out, errs = call(t, "audit", dir, late)
-	if code != exitBroken || !strings.Contains(out, "P1 not_the_holder: +12025550143 was carried by legacy") || !strings.Contains(errs, "audit found 2 violations") || !strings.Contains(out, "P2 no_single_instant") {
+	if code != exitBroken || !strings.Contains(out, "P1 not_the_holder: +12025550143 was routed to legacy") || !strings.Contains(errs, "audit found 2 violations") || !strings.Contains(out, "P2 no_single_instant") {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
 	// A list that is not what its name says is no evidence.

@@ -27,7 +27,7 @@ func (e *UnrecoveredError) Error() string {
 type EmptyError struct{}
 
 func (*EmptyError) Error() string {
-	return "Redis is not initialized. For a new installation: cutoverctl store init --reason \"the first start\""
+	return "Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\""
 }
 
 // ExistsError refuses to begin a chain beside one that is there, or to take one

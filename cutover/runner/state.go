@@ -125,7 +125,7 @@ func (s *state) serves() (bool, string) {
 	case v.Read.IsZero():
 		return false, "waiting for the first read from Redis"
 	case v.Empty, v.Recovered && v.Committed == nil && v.Pending == nil:
-		return false, "Redis is not initialized. For a new installation: cutoverctl store init --reason \"the first start\"; to restore a backup: cutoverctl restore FILE"
+		return false, "Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\"; to restore a backup: cutoverctl restore FILE"
 	}
 	if name, ok := s.replaces(&v); ok {
 		return false, fmt.Sprintf("%s is registered with a different data directory. If that directory is lost and no other process runs as %s: cutoverctl edges replace %s", name, name, name)

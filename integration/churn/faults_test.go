@@ -34,7 +34,7 @@ var faults = map[string]func(*testing.T) (*site, func()){
 		s := openSite(t, "remove")
 		return s, func() {
 			s.edges[2].Kill()
-			s.untilWebhook("2 of 3 edges have not heard from it")
+			s.untilWebhook("2 of 3 edges have had no contact with it")
 		}
 	},
 	"an edge is partitioned from Redis": func(t *testing.T) (*site, func()) {
@@ -174,11 +174,11 @@ func TestAuditNamesCallsOfAnIsolatedEdge(t *testing.T) {
 	c.stop(syscall.SIGKILL)
 	c.lab.SetKey(strings.Repeat("x", 32)) // no other edge accepts its requests or its responses
 	c.start()
-	s.untilWebhook("2 of 3 edges have not heard from it")
+	s.untilWebhook("2 of 3 edges have had no contact with it")
 	a.ctl(0, "rollback", id, "--yes")
 	s.untilCalls(1, "legacy-a", a)
 	s.untilCalls(1, "speakops-a", c)
-	if out, code := s.audit(); code != 4 || !strings.Contains(out, "was taken by edge-3, which") {
+	if out, code := s.audit(); code != 4 || !strings.Contains(out, "was handled by edge-3, which") {
 		t.Errorf("sipedge audit: exit code %d\n%s", code, out)
 	}
 }

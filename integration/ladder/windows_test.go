@@ -36,7 +36,7 @@ func TestHealthOfRoutes(t *testing.T) {
 			}
 		}
 		dark := slices.DeleteFunc(h.Edge.Health().Degraded, func(r admin.Reason) bool { return r.Because != "route_dark" })
-		if want := []admin.Reason{{Because: "route_dark", Detail: "all gateways on route speakops-main are down; calls still try them"}}; !slices.Equal(dark, want) {
+		if want := []admin.Reason{{Because: "route_dark", Detail: "all gateways on route speakops-main are down; the edge still attempts calls through them"}}; !slices.Equal(dark, want) {
 			t.Errorf("health says %+v, want %+v", dark, want)
 		}
 	}, "probe: { method: none }", "probe: { every: 10s, fall: 2, rise: 1 }")

@@ -144,7 +144,7 @@ components:
           maxLength: 256
           type: string
         action:
-          description: The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately.
+          description: The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately.
           enum:
             - rehearse
             - request
@@ -192,7 +192,7 @@ components:
           minLength: 64
           type: string
         warnings:
-          description: Names of the warnings that a request accepts.
+          description: The warnings to accept, by name. Applies to the request action.
           items:
             type: string
           maxItems: 64
@@ -217,7 +217,7 @@ components:
       additionalProperties: false
       properties:
         action:
-          description: The action to run. request lints and rehearses each cutover and requests the approval that arms it. If the two-person rule is off, request arms it immediately.
+          description: The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately.
           enum:
             - rehearse
             - request
@@ -482,7 +482,7 @@ components:
           format: int64
           type: integer
         repeated:
-          description: Failed, one-way and short calls in which the same caller had tried the same number in the previous ten minutes.
+          description: Failed, one-way and short calls that were repeat attempts from the same caller to the same number within ten minutes.
           format: int64
           type: integer
         rescued:
@@ -572,7 +572,7 @@ components:
           description: The carrier's order ID.
           type: string
         support_key:
-          description: The reference to quote to the carrier's porting team.
+          description: The reference number to give the carrier's porting team.
           type: string
         url:
           description: The order's page in the carrier's portal.
@@ -596,14 +596,14 @@ components:
           description: The carrier's order ID.
           type: string
         others:
-          description: Other orders that the carrier created from the same submission and that have not been imported.
+          description: Related carrier orders from the same submission that have not been imported.
           items:
             type: string
           type:
             - array
             - "null"
         parent:
-          description: The order or group that this one was split from.
+          description: The parent order or group that this order was split from.
           type: string
         problem:
           description: Why the local order is out of sync with the carrier's order.
@@ -617,7 +617,7 @@ components:
           description: The reference number to give the carrier's porting team.
           type: string
         unknown_fields:
-          description: Fields in the carrier's response that its specification does not list. They are ignored.
+          description: Undocumented fields in the carrier's response. They are ignored.
           items:
             type: string
           type:
@@ -685,7 +685,7 @@ components:
         committed:
           $ref: "#/components/schemas/RevisionRef"
         empty:
-          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason REASON.
+          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason "initial setup".
           type: boolean
         generation:
           type: string
@@ -722,7 +722,7 @@ components:
           description: How many Redis replicas have the change, such as 1 of 2.
           type: string
         retry:
-          description: True if the change was aborted for a reason that the fleet resolves automatically, so that the same request can succeed within a minute.
+          description: True if the change was aborted because of a transient problem. Retrying the request may succeed within a minute.
           type: boolean
         revision:
           $ref: "#/components/schemas/RevisionRef"
@@ -911,7 +911,7 @@ components:
           description: The side that the numbers are currently routed to.
           type: string
         steps:
-          description: "The committed routing timeline: which side receives calls from each point in time."
+          description: "The committed routing timeline: which side receives calls, and starting when."
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
@@ -953,7 +953,7 @@ components:
           description: Why call data from other edges is currently unavailable.
           type: string
         changes:
-          description: True if the response contains only changes. Omitted seconds are unchanged, and an empty notable list is unchanged.
+          description: True if the response contains only changes. Omitted seconds are unchanged, and an empty notable field means that the list is unchanged.
           type: boolean
         cursor:
           description: Pass this value in the next request to receive only changes.
@@ -1089,7 +1089,7 @@ components:
             - array
             - "null"
         part_of:
-          description: The order that this one was split from.
+          description: The original order, if this order was split from another.
           examples:
             - o-1007
           type: string
@@ -1123,7 +1123,7 @@ components:
             - edge-1
           type: string
         problem:
-          description: Why it was not reached, or why the switch would not survive a restart there.
+          description: Why the edge was not reached, or why the switch would be lost if the edge restarted.
           type: string
         reached:
           type: boolean
@@ -1152,7 +1152,7 @@ components:
       additionalProperties: false
       properties:
         cutovers:
-          description: Armed or flipped cutovers whose numbers to include.
+          description: Armed or flipped cutovers. All of their numbers are included.
           items:
             type: string
           maxItems: 200
@@ -1160,7 +1160,7 @@ components:
             - array
             - "null"
         for:
-          description: "How long the switch lasts: at most 24h, and at most cutover.override_max."
+          description: How long the switch lasts, up to 24h or cutover.override_max, whichever is shorter.
           examples:
             - 1h
           type: string
@@ -1195,14 +1195,14 @@ components:
       additionalProperties: false
       properties:
         edges:
-          description: The edge that responded, then the other edges that it knows.
+          description: The responding edge, followed by its known peers.
           items:
             $ref: "#/components/schemas/EmergencyEdge"
           type: array
         skipped:
           additionalProperties:
             type: string
-          description: Numbers that cannot be routed to that side, each with the reason code. Their routing is unchanged.
+          description: Numbers that cannot be routed to that side, each with a reason code. Their routing is unchanged.
           type: object
         switch:
           $ref: "#/components/schemas/EmergencySwitch"
@@ -1216,7 +1216,7 @@ components:
         by:
           type: string
         count:
-          description: How many numbers it applies to.
+          description: How many numbers the switch applies to.
           format: int64
           type: integer
         cutovers:
@@ -1231,14 +1231,14 @@ components:
         id:
           type: string
         numbers:
-          description: The first 1,000 of them.
+          description: The affected numbers, limited to the first 1,000.
           items:
             type: string
           type: array
         reason:
           type: string
         to:
-          description: The value none ends earlier switches.
+          description: The side that calls are routed to. The value none ends earlier switches.
           enum:
             - legacy
             - speakops
@@ -1261,7 +1261,7 @@ components:
       additionalProperties: false
       properties:
         cutovers:
-          description: Armed or flipped cutovers whose numbers to include.
+          description: Armed or flipped cutovers. All of their numbers are included.
           items:
             type: string
           maxItems: 200
@@ -1651,7 +1651,7 @@ components:
             - route speakops via=so1 because=cut
           type: string
         destination:
-          description: The number or SIP URI from the record that is called instead of the public number.
+          description: The number or SIP URI to call instead of the public number, as set in the number record.
           type: string
         edge:
           type: string
@@ -1840,7 +1840,7 @@ components:
           format: int64
           type: integer
         disk:
-          description: The problem with its data directory, if there is one.
+          description: The problem with the edge's data directory, if any.
           type: string
         edge:
           description: "The edge's identity: its edge.id plus a random suffix."
@@ -2074,7 +2074,7 @@ components:
         first:
           type: string
         gaps:
-          description: Places where Redis lost the journal and a new one began.
+          description: Points at which Redis lost the journal and a new journal was started.
           items:
             type: string
           type:
@@ -2088,7 +2088,7 @@ components:
         head_hash:
           type: string
         lost:
-          description: Entries that edges had seen but that were lost in a Redis failover.
+          description: Entries that were lost in a Redis failover after edges had read them.
           items:
             type: string
           type: array
@@ -2460,7 +2460,7 @@ components:
           description: True if the lost change was the deletion of this number.
           type: boolean
         legacy_destination:
-          description: The E.164 number or SIP URI that the legacy side calls.
+          description: "The destination on the legacy side: an E.164 number or SIP URI."
           type: string
         legacy_route:
           type: string
@@ -2510,7 +2510,7 @@ components:
             - none
           type: string
         speakops_destination:
-          description: The E.164 number or SIP URI that the SpeakOps side calls.
+          description: "The destination on the SpeakOps side: an E.164 number or SIP URI."
           type: string
         speakops_route:
           type: string
@@ -2544,7 +2544,7 @@ components:
             - array
             - "null"
         current:
-          description: The message describes the order's current state, so it can be resent.
+          description: Whether the message describes the order's current state. Only the current message can be resent.
           type: boolean
         message:
           enum:
@@ -2663,7 +2663,7 @@ components:
             $ref: "#/components/schemas/CallByTheWay"
           type: array
         network:
-          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. After an edge has seen a few hundred networks, it groups the rest as other.
+          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. After an edge has seen a few hundred networks, any further networks are reported as other.
           examples:
             - example.net
           type: string
@@ -2766,7 +2766,7 @@ components:
         fields:
           additionalProperties:
             type: string
-          description: The fields to set, by name. An empty value clears a field. routing_authority is required for a new number and cannot be changed here for an existing one; use a cutover instead.
+          description: The fields to set, by name. An empty value clears a field. routing_authority is required for a new number. To change it for an existing number, use a cutover.
           examples:
             - legacy_route: old
           type: object
@@ -2899,7 +2899,7 @@ components:
         customer_assignment:
           type: string
         legacy_destination:
-          description: The E.164 number or SIP URI that the legacy side calls.
+          description: "The destination on the legacy side: an E.164 number or SIP URI."
           type: string
         legacy_route:
           type: string
@@ -2949,7 +2949,7 @@ components:
             - none
           type: string
         speakops_destination:
-          description: The E.164 number or SIP URI that the SpeakOps side calls.
+          description: "The destination on the SpeakOps side: an E.164 number or SIP URI."
           type: string
         speakops_route:
           type: string
@@ -3028,7 +3028,7 @@ components:
             - twilio
           type: string
         scans:
-          description: How many of them came from known SIP scanners.
+          description: The number of messages and connections from known SIP scanners.
           format: int64
           minimum: 0
           type: integer
@@ -3173,7 +3173,7 @@ components:
           $ref: "#/components/schemas/Next"
           description: The suggested next step. Omitted for a closed order.
         notices:
-          description: Side effects of the request and limitations of the order. Included only when a single order is requested.
+          description: Notices about the request's side effects and the order's limitations. Included only when a single order is requested.
           items:
             $ref: "#/components/schemas/Notice"
           type:
@@ -3271,7 +3271,7 @@ components:
           minLength: 3
           type: string
         losing_provider:
-          description: "The losing provider. Default: the value in the number records, or else the one reported by the carrier."
+          description: "The losing provider. Default: the value in the number records, or else the provider reported by the carrier."
           maxLength: 256
           type: string
         order:
@@ -3310,7 +3310,7 @@ components:
           description: The operator who resent the message.
           type: string
         channel:
-          description: Each channel has its own entry for a message.
+          description: The delivery channel. A message has one entry per channel.
           enum:
             - email
             - webhook
@@ -3396,7 +3396,7 @@ components:
       additionalProperties: false
       properties:
         country:
-          description: The default_country of the trunks, if they all use the same one.
+          description: The default_country setting, if it is the same on all trunks.
           examples:
             - US
           type: string
@@ -3481,7 +3481,7 @@ components:
           description: The reason for the rejection.
           type: string
         reasons:
-          description: The rejection reasons that the carrier accepts. Included only when a single order is requested and it has not been rejected.
+          description: The rejection reasons that the carrier accepts. Included only when a single order is requested and the port-out has not been rejected.
           items:
             type: string
           type:
@@ -3715,7 +3715,7 @@ components:
           description: The last approver, if the proposal has changed since that approval.
           type: string
         arms:
-          description: The request or approval also arms the cutover.
+          description: Whether the action also arms the cutover.
           type: boolean
         changed_since:
           description: What has changed since the last approval.
@@ -3771,7 +3771,7 @@ components:
           description: The side that the numbers will be routed to.
           type: string
         warnings:
-          description: Lint warnings that a request must accept.
+          description: Lint warnings that must be accepted to request approval.
           items:
             $ref: "#/components/schemas/Finding"
           type:
@@ -4027,7 +4027,7 @@ components:
             $ref: "#/components/schemas/FieldChange"
           type: array
         outcome:
-          description: The type of change. unrecorded means that an earlier release made the change or that its history entry has expired.
+          description: The type of change. unrecorded means that the change was made by an earlier release or its history entry has expired.
           enum:
             - created
             - updated
@@ -4145,7 +4145,7 @@ components:
             - array
             - "null"
         right:
-          description: How many routing decisions matched the plan. Each number is checked one second before, at, and one second after the flip.
+          description: How many routing decisions matched the plan. Each number is checked at the flip time and one second before and after it.
           format: int64
           type: integer
         wrong:
@@ -4235,7 +4235,7 @@ components:
       additionalProperties: false
       properties:
         chain:
-          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an earlier restore of this backup is continued."
+          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an interrupted restore of this backup continues."
           enum:
             - restored
             - replaced
@@ -4253,7 +4253,7 @@ components:
       additionalProperties: false
       properties:
         kept:
-          description: Documents skipped because Redis already has one with the same ID.
+          description: Documents skipped because their ID already exists in Redis.
           format: int64
           type: integer
         written:
@@ -4276,7 +4276,7 @@ components:
       additionalProperties: false
       properties:
         needed:
-          description: False if Redis has not lost the backup's journal. Send no more pages then.
+          description: Whether the journal needs to be restored. If false, Redis still has the journal and no more pages should be sent.
           type: boolean
       required:
         - needed
@@ -4314,7 +4314,7 @@ components:
             - orders
           type: string
         revision:
-          description: The revision that the document had. If omitted, it counts as edited now.
+          description: The document's revision in the backup. If omitted, the document is treated as newly edited.
           format: int64
           minimum: 0
           type: integer
@@ -4364,7 +4364,7 @@ components:
       additionalProperties: false
       properties:
         entries:
-          description: Journal entries as the backup has them, oldest first.
+          description: Journal entries exactly as stored in the backup, oldest first.
           items: {}
           type:
             - array
@@ -4377,7 +4377,7 @@ components:
           maxLength: 128
           type: string
         last:
-          description: True for the last page. No entry is visible before it.
+          description: True for the last page. Restored entries become visible only after this page is received.
           type: boolean
       required:
         - entries
@@ -4448,7 +4448,7 @@ components:
             - forwarding
           type: string
         state:
-          description: The state of the service. With waived, the operator accepts responsibility and gives a reason in detail.
+          description: The state of the service. If waived, the operator accepts responsibility and must give a reason in the detail field.
           enum:
             - open
             - ordered
@@ -4560,7 +4560,7 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: Set to true to confirm that there is no existing chain that should be restored to this Redis.
+          description: Set to true to confirm that this Redis has no previous revision chain to restore.
           type: boolean
         reason:
           maxLength: 256
@@ -4669,7 +4669,7 @@ components:
           format: date-time
           type: string
         table_age_seconds:
-          description: The time since the number table was last synced with Redis. A value of one year means that it has never synced.
+          description: The time since the number table was last synced with Redis. A value of one year means that the table has never been synced.
           format: double
           type: number
         version:
@@ -4692,14 +4692,14 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When it was created or revoked.
+          description: When the link was created or revoked.
           format: date-time
           type: string
         by:
-          description: The operator who created or revoked it. Absent if it was created automatically.
+          description: The operator who created or revoked the link. Omitted if the link was created automatically.
           type: string
         state:
-          description: "off: customers.status_page.url is not set; none: the first message creates the link."
+          description: "The state of the link. off: customers.status_page.url is not set. none: the link will be created when the first message is sent."
           enum:
             - "off"
             - none
@@ -4707,7 +4707,7 @@ components:
             - revoked
           type: string
         url:
-          description: Only while active. Anyone who has it can view the page.
+          description: The status page URL, if the link is active. Anyone with the URL can view the page.
           type: string
       required:
         - state
@@ -4769,7 +4769,7 @@ components:
           maxLength: 100
           type: string
         customer:
-          description: Adds all numbers of this customer.
+          description: Include all of this customer's numbers.
           maxLength: 256
           type: string
         numbers:
@@ -4801,7 +4801,7 @@ components:
         because:
           type: string
         call:
-          description: The call's ID, for getting its ladder.
+          description: The call's ID. Use it to get the SIP ladder.
           type: string
         code:
           description: The final SIP response code. Omitted if there was no final response.
@@ -4990,7 +4990,7 @@ components:
             - array
             - "null"
         unsure:
-          description: Recent calls have failed, but too few to be conclusive. The finding is never works while this is set.
+          description: Recent calls have failed, but too few to be conclusive. While this is set, the finding field never has the value works.
           type: boolean
         until:
           description: When monitoring ends.
@@ -5482,12 +5482,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
       responses:
@@ -5965,12 +5965,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -6317,12 +6317,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -6622,7 +6622,7 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/approve:
     post:
-      description: Requires the approver role. The author of the plan cannot approve it. An approval is valid for one use, until it expires or the plan is edited. A rollback can be approved before the flip.
+      description: Requires the approver role. The author of the plan cannot approve it. An approval can be used once and is valid until it expires or the plan is edited. A rollback can be approved before the flip.
       operationId: approve-cutover
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -7386,12 +7386,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -7965,12 +7965,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8134,12 +8134,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8195,7 +8195,7 @@ paths:
       tags:
         - fleet
     post:
-      description: "The edge applies the switch and passes it to the other edges directly. It is not an atomic flip: check the response for edges that were not reached."
+      description: The edge applies the switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached.
       operationId: start-emergency-switch
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -8333,7 +8333,7 @@ paths:
       security:
         - token:
             - operator
-      summary: End the emergency switch for numbers before it expires
+      summary: End an emergency switch early for the specified numbers
       tags:
         - fleet
   /v1/events:
@@ -8577,12 +8577,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8781,12 +8781,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8857,12 +8857,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -9180,12 +9180,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - explode: false
@@ -9316,12 +9316,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -9386,12 +9386,12 @@ paths:
     get:
       operationId: list-numbers
       parameters:
-        - description: Start after this number. Use the next value from the previous page.
+        - description: Start after this number. Use the value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: Start after this number. Use the next value from the previous page.
+            description: Start after this number. Use the value of the next field from the previous page.
             maxLength: 32
             type: string
         - explode: false
@@ -10247,12 +10247,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -10304,7 +10304,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: List the 100 busiest unknown sources and the latest to attempt a call; the edge ignores their traffic
+      summary: List the 100 busiest unknown sources and those that recently attempted a call; their traffic is ignored
       tags:
         - limits
   /v1/orders:
@@ -10323,12 +10323,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -10713,7 +10713,7 @@ paths:
         - orders
   /v1/orders/{order}/events:
     post:
-      description: An event that suspends the port first cancels the order's armed cutover. The order shows the cancellation as pending until every edge has confirmed it.
+      description: If the event suspends the port, the order's armed cutover is canceled first. The order shows the cancellation as pending until every edge has confirmed it.
       operationId: tell-order
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -11410,7 +11410,7 @@ paths:
         - orders
   /v1/orders/{order}/status-link/revoke:
     post:
-      description: Later messages have no link until a new one is created.
+      description: Messages omit the link until a new link is created.
       operationId: revoke-status-link
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -12278,12 +12278,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The next value from the previous page.
+        - description: The value of the next field from the previous page.
           explode: false
           in: query
           name: after
           schema:
-            description: The next value from the previous page.
+            description: The value of the next field from the previous page.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
