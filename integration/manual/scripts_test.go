@@ -1,10 +1,12 @@
 package manual
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"strings"
 	"syscall"
+	"time"
 )
 
 // script is what a page assumes has already happened, or happens between its commands.
@@ -103,8 +105,10 @@ var scripts = map[string]script{
 	"findings": {
 		setup: (*site).planned,
 		before: hooks{
-			"cutoverctl orders clear":        runs("cutoverctl orders jeopardy o-1007 --reason test"),
-			"cutoverctl reschedule c-7 --at": runs(`cutoverctl orders foc o-1007 "2026-03-03 22:00 America/Chicago"`),
+			"cutoverctl orders clear": runs("cutoverctl orders jeopardy o-1007 --reason test"),
+			"cutoverctl reschedule c-7 --at": func(s *site) { // a time without a date is not moved, so the FOC must match it
+				s.run(fmt.Sprintf(`cutoverctl orders foc o-1007 "%s 22:00 America/Chicago"`, s.began.In(s.zone).Format(time.DateOnly)))
+			},
 			"cutoverctl lookup": func(s *site) {
 				s.lookupSource()
 				s.edit("\nadmin:", "\n"+lookupConfig+"\nadmin:")
