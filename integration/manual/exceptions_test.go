@@ -29,7 +29,7 @@ var exceptions = []exception{
 	{`^apt-get install \./dist/sipedge_\*\.deb$`, "changes the host; the package is installed with dpkg", cleanMachine, "dpkg -i"},
 	{`^(docker|podman) load$`, "needs a container engine", cleanMachine, "docker load"},
 	{pattern: `^skopeo copy$`, reason: "needs a registry"},
-	{pattern: `^kubectl create secret generic sipedge `, reason: "needs a cluster"},
+	{pattern: `^kubectl (create secret generic sipedge |scale$)`, reason: "needs a cluster"},
 	{`^helm install edge configs/deploy/chart `, "needs a cluster; an API server validates the rendered chart", "integration/chart_test.go", `"template", "edge"`},
 	{`^\./integration/package dist$`, "takes minutes", "integration/package_test.go", "func TestPackages("},
 	{`^go -C integration/testdata/collector run \.$`, "takes minutes to build", "integration/collector_test.go", `"collector"`},
