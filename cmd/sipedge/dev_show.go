@@ -35,6 +35,7 @@ func (v *show) run(ctx context.Context) error {
 	if err := v.callers(); err != nil {
 		return err
 	}
+	edges := make([]*sipedge.Edge, len(v.house.sites))
 	ready := make([]chan struct{}, len(v.house.sites))
 	var g errgroup.Group
 	for i, site := range v.house.sites {
@@ -47,7 +48,7 @@ func (v *show) run(ctx context.Context) error {
 			if i == 0 {
 				v.invite = invite
 			}
-		}, CDRs: v.board, OnReady: func(*sipedge.Edge) { close(ready[i]) }, OnCall: func(c sipedge.CallLine) {
+		}, CDRs: v.board, OnReady: func(e *sipedge.Edge) { edges[i] = e; close(ready[i]) }, OnCall: func(c sipedge.CallLine) {
 			v.board.Decided(site.ID, c)
 			if v.traffic != nil {
 				v.traffic.Decided(site.ID, c)
@@ -63,8 +64,8 @@ func (v *show) run(ctx context.Context) error {
 	}
 	g.Go(func() error {
 		defer end()
-		for _, one := range ready {
-			if !came(ctx, one) {
+		for i, one := range ready {
+			if !came(ctx, one) || !takesCalls(ctx, edges[i]) {
 				return nil
 			}
 		}
@@ -81,6 +82,14 @@ func came(ctx context.Context, something <-chan struct{}) bool {
 	case <-ctx.Done():
 		return false
 	}
+}
+
+// takesCalls waits until an edge has joined the fleet, which can be after it has begun to listen.
+func takesCalls(ctx context.Context, e *sipedge.Edge) bool {
+	for len(e.Ready()) > 0 && ctx.Err() == nil {
+		time.Sleep(10 * time.Millisecond)
+	}
+	return ctx.Err() == nil
 }
 
 // demoCaller calls the numbers that change hands.
