@@ -132,7 +132,7 @@ func (c *declareOffCmd) Run(ctx context.Context, d *desk) error {
 	if err := d.sure(c.Yes, "Have you verified that "+c.Edge+" is stopped or no longer reachable by carriers?"); err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "This cannot be undone. Declare "+c.Edge+" off?"); err != nil {
+	if err := d.sure(c.Yes, "Permanently remove "+c.Edge+" from the fleet? This cannot be undone."); err != nil {
 		return err
 	}
 	if err := edge.DeclareOff(ctx, c.Edge, admin.DeclaringOff{Reason: c.Reason, Stopped: stopped, Confirm: c.Edge}); err != nil {

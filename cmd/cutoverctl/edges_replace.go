@@ -79,7 +79,7 @@ type stillRuns struct {
 }
 
 func (e stillRuns) Error() string {
-	return fmt.Sprintf("%s is still running with its registered data directory; if two edges share an edge.id, give each a unique ID", e.name)
+	return fmt.Sprintf("%s is still running with its registered data directory, so it cannot be replaced; if two edges share an edge.id, give each a unique ID", e.name)
 }
 
 // lost is the identity that was lost. last says that the fleet has no other live member.

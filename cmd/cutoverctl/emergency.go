@@ -81,7 +81,7 @@ func (c *emergencyCmd) request() (admin.EmergencyRequest, error) {
 	}
 	length, err := parseSpan(c.For)
 	if err != nil || length <= 0 {
-		return r, fmt.Errorf("--for: %.40q is not a duration such as 30m or 2h", c.For)
+		return r, fmt.Errorf("--for: invalid duration %.40q; use the form 30m or 2h", c.For)
 	}
 	r.For = length.String()
 	for _, target := range c.Targets {

@@ -165,7 +165,7 @@ func drawExplained(p *paper, all []explained) {
 		case e.Same == nil || *e.Same:
 		case e.Since:
 			since++
-			row[4] = cell{"was " + e.Recorded + " (record has changed)", plain}
+			row[4] = cell{"was " + e.Recorded + " (number updated since the call)", plain}
 		default:
 			other++
 			row[4] = cell{"was " + e.Recorded, wary}
@@ -257,7 +257,7 @@ func readCallTable(f io.Reader, name string, warnings io.Writer) (all []recorded
 			case column != "":
 				return fmt.Errorf("%s: unknown column %.40q; valid columns are number, trunk, caller and at", name, names[i])
 			case value != "":
-				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; label the column number, trunk, caller or at", name, line, i+1, value)
+				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; add one of these headings: number, trunk, caller, at", name, line, i+1, value)
 			}
 		}
 		all, err = appendCall(all, &one, name)

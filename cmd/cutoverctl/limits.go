@@ -9,7 +9,7 @@ import (
 )
 
 type limitsCmd struct {
-	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest unknown sources and the last N to attempt a call (default: ${default})."`
+	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest unknown sources and the N that called most recently (default: ${default})."`
 	listFlags
 }
 

@@ -43,7 +43,7 @@ type commands struct {
 	globals
 
 	Status   statusCmd   `cmd:"" help:"Show the status of an edge or a cutover. Add --watch for a live dashboard."`
-	Edges    edgesCmd    `cmd:"" help:"List or replace edges, or declare an edge permanently off."`
+	Edges    edgesCmd    `cmd:"" help:"List, replace or permanently remove edges."`
 	Trunks   trunksCmd   `cmd:"" help:"List inbound trunks and their usage."`
 	Limits   limitsCmd   `cmd:"" help:"Show call limits, current usage and unknown sources on this edge."`
 	Gateways gatewaysCmd `cmd:"" help:"List outbound gateways and their health."`
@@ -71,7 +71,7 @@ type commands struct {
 	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
 	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
 	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, then request approval to arm them."`
-	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve cutovers planned by another operator. Those with a pending request are also armed."`
+	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve another operator's cutovers, and arm them if arming was requested."`
 	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers so that they flip as planned."`
 	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Move armed cutovers to another time within their window."`
 	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Set a new time and window for cutovers, and request approval again."`

@@ -31,7 +31,7 @@ func (c *overrideSetCmd) until(now time.Time) (time.Time, error) {
 	}
 	length, err := parseSpan(orElse(c.For, "1h"))
 	if err != nil || length <= 0 {
-		return now, fmt.Errorf("--for: %.40q is not a duration such as 30m or 2d", c.For)
+		return now, fmt.Errorf("--for: invalid duration %.40q; use the form 30m or 2d", c.For)
 	}
 	return now.Add(length), nil
 }

@@ -154,7 +154,7 @@ func drawReplay(p *paper, r *replay.Result, changed bool) {
 	}
 	if len(r.LeftOut) > 0 {
 		p.line("")
-		p.line("These calls were skipped because their records lack the data to replay them (no route, or rejected by a limit or the edge's state):")
+		p.line("These calls cannot be replayed because they had no route, or were rejected due to a limit or the edge's state:")
 	}
 	for _, because := range slices.Sorted(maps.Keys(r.LeftOut)) {
 		p.line("  %s  %s", because, count(r.LeftOut[because], "call"))

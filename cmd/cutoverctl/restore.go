@@ -68,7 +68,7 @@ func (c *restoreCmd) Run(ctx context.Context, d *desk) error {
 		return fmt.Errorf("numbers and orders are restored, but the journal is not: %w; run the same command again", err)
 	}
 	if err := r.history(ctx); err != nil {
-		return fmt.Errorf("restored everything except the number history: %w; run the same command again against an edge that runs this release", err)
+		return fmt.Errorf("restored everything except the number history: %w; run the same command again against an edge with the same version as cutoverctl", err)
 	}
 	if err := d.show(r, r.drawOutcome); err != nil {
 		return err
@@ -259,7 +259,7 @@ func (r *restoring) ready(ctx context.Context) error {
 const mostDiffering = 100
 
 func (r *restoring) drawOutcome(p *paper) {
-	p.line("%s written, %d newer kept; %s written, %d kept", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
+	p.line("%s written, %d skipped (newer in Redis); %s written, %d skipped", count(r.Written, "number"), r.Kept, count(r.Documents.Written, "document"), r.Documents.Kept)
 	if r.Journal > 0 {
 		p.line("journal entries restored: %d", r.Journal)
 	}

@@ -34,7 +34,7 @@ func drawChain(p *paper, x *admin.Chain) {
 	case x.Empty:
 		state = cell{"not initialized; on a new site, run: cutoverctl store init --reason \"initial setup\"", wary}
 	case !x.Recovered:
-		state = cell{"not recovered; cutovers cannot be changed", bad}
+		state = cell{"Redis recovery is not complete; cutovers cannot be changed", bad}
 	}
 	committed := "none"
 	if x.Committed != nil {

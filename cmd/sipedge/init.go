@@ -81,7 +81,7 @@ func (c *initCmd) Run(s streams) error {
 	case err != nil:
 		return badConfig{errors.New(strings.ReplaceAll(err.Error(), part, c.Dir))}
 	case edge.Edge.ID != c.Edge:
-		return badConfig{fmt.Errorf("%s/edge.yaml: cannot replace edge.id, because its line was edited after init; copy the directory and change edge.id, edge.data_dir and the listen addresses manually", c.Like)}
+		return badConfig{fmt.Errorf("%s/edge.yaml: cannot set edge.id in the copy, because that line was edited after sipedge init; copy the directory and change edge.id, edge.data_dir and the listen addresses manually", c.Like)}
 	}
 	if err := os.Rename(part, c.Dir); err != nil {
 		return err

@@ -33,7 +33,7 @@ func (c *listCmd) Run(ctx context.Context, s streams) error {
 	starting := ""
 	if c.Starting != "" {
 		if starting, err = e164.ReadPart(c.Starting); err != nil {
-			return badConfig{fmt.Errorf("--starting: %.40q is not a number prefix, such as +1202", c.Starting)}
+			return badConfig{fmt.Errorf("--starting: invalid number prefix %.40q; use the form +1202", c.Starting)}
 		}
 		starting = "+" + strings.TrimPrefix(starting, "+")
 	}

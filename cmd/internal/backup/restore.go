@@ -195,7 +195,7 @@ func (svc *Service) begin(ctx context.Context, by admin.Person, of admin.Restore
 			continue
 		}
 		for i := 0; i < len(next.Members) && err == nil; i++ {
-			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "restoring a backup after total data loss", time.Time{})
+			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "removed from the fleet for a restore after total data loss", time.Time{})
 		}
 		if err == nil {
 			err = svc.o.Chain.Report(ctx, cutover.Report{Member: next.Members[0], Generation: g, Committed: next}, ledger.Head{})
@@ -231,7 +231,7 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 		}
 	}
 	for _, m := range waits {
-		if _, err := svc.o.Chain.DeclareOff(ctx, m, by.Name, "restoring a backup; the edge will rejoin", time.Time{}); err != nil {
+		if _, err := svc.o.Chain.DeclareOff(ctx, m, by.Name, "temporarily removed from the fleet for a restore; the edge will rejoin", time.Time{}); err != nil {
 			return err
 		}
 	}
@@ -240,7 +240,7 @@ func (svc *Service) leaveChain(ctx context.Context, by admin.Person, s *ledger.S
 	for len(waits) > 0 {
 		select {
 		case <-ctx.Done():
-			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s has not released the old cutover state; check its log or stop it, then restore again", waits[0])
+			return admin.NewProblem(http.StatusServiceUnavailable, "edge_missing", "%s is still using the old cutover state; check its log or stop it, then restore again", waits[0])
 		case <-time.After(100 * time.Millisecond):
 		}
 		if beats, err = svc.o.Runner.Fleet(ctx); err != nil {
@@ -264,7 +264,7 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 	case err != nil:
 		return out, problem(err)
 	case !there:
-		return out, admin.NewProblem(http.StatusConflict, "refused", "the cutover state was not restored from this backup; the edges restore their orders and plans automatically")
+		return out, admin.NewProblem(http.StatusConflict, "refused", "cannot restore orders and plans: the current cutover state did not come from this backup; the edges restore their own copies automatically")
 	case m.Done:
 		out.Kept = len(in.Documents)
 		return out, nil // what people have deleted since stays deleted

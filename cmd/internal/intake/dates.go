@@ -112,7 +112,7 @@ func (c *calendar) signed(text string) (time.Time, error) {
 	}
 	switch {
 	case err != nil && !numericDate.MatchString(text):
-		return at, fmt.Errorf("%.40q is not a date such as 2026-02-20", text)
+		return at, fmt.Errorf("invalid date %.40q; use the form 2026-02-20", text)
 	case err == nil && at.After(latest):
 		return at, fmt.Errorf("%.40q is in the future", text)
 	}

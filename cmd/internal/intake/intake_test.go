@@ -90,7 +90,7 @@ port-14045550100 Gamma North 11 full`},
 		"no time":      {text: "TN,FOC\n2025550100,3/4/2026\n", flags: chicago, want: `FOC date: "3/4/2026" has no time of day...`},
 		"no zone":      {text: "TN,FOC\n2025550100,3/4/2026 10:00\n", want: `FOC date: "3/4/2026 10:00" has no time zone...`},
 		"day first":    {text: "TN,FOC\n2025550100,14/3/2026 10:00\n", flags: chicago, want: `FOC date: "14/3/2026 10:00", read with --date-order mdy...`},
-		"LOA yes":      {text: "TN,LOA\n2025550100,yes\n", want: `LOA date: "yes" is not a date...`},
+		"LOA yes":      {text: "TN,LOA\n2025550100,yes\n", want: `LOA date: invalid date "yes"; use the form 2026-02-20...`},
 		"future LOA":   {text: "TN,LOA\n2025550100,2026-02-27\n", want: `LOA date: "2026-02-27" is in the future`},
 	} {
 		got := read(c.text, c.flags, c.columns)

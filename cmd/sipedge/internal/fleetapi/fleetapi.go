@@ -147,7 +147,7 @@ func (l *Line) reply(ctx context.Context, q *question) (a answer, err error) {
 		return a, err
 	}
 	if !askable(r.URL.Path) {
-		return a, fmt.Errorf("%.80q cannot be requested from another edge", q.Path)
+		return a, fmt.Errorf("requests for %.80q cannot be forwarded between edges", q.Path)
 	}
 	w, err := l.o.As(admin.Person{Name: q.Name, Role: role}).RoundTrip(r)
 	if err != nil {

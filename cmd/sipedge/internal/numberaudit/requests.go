@@ -83,7 +83,7 @@ func (s *Requests) Add(ctx context.Context, r admin.NumberRequest) (admin.Number
 		return r, err
 	}
 	if len(all) >= maxRequests {
-		return r, admin.NewProblem(http.StatusConflict, "too_many_requests_open", "%d requests are open; approve or withdraw some", len(all))
+		return r, admin.NewProblem(http.StatusConflict, "too_many_requests_open", "too many change requests are waiting for approval (%d); approve or withdraw some first", len(all))
 	}
 	r.ID, r.Expires = rand.Text()[:10], s.now().Add(requestLife).UTC().Truncate(time.Second)
 	text, err := json.Marshal(storedRequest{r, s.policy().Credential(r.By)})

@@ -44,7 +44,7 @@ func openMember(cfg *configs.Edge, rdb redis.UniversalClient, table *routing.Tab
 		log.Error("redis clock jumped; clock uncertainty is increased until all edges resynchronize", "by", j.By, "failover", j.Failover)
 	}})
 	if err != nil {
-		log.Warn("redis time is unknown until redis responds", "error", err)
+		log.Warn("cannot read the redis clock; waiting for redis to respond", "error", err)
 	}
 	if m.ledger, err = ledger.New(rdb, cfg.Redis.Prefix, ledger.Options{}); err != nil {
 		return nil, ConfigError{err}

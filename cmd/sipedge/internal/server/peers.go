@@ -36,7 +36,7 @@ func (m *member) depart(ctx context.Context, restart bool, log *slog.Logger) {
 	defer cancel()
 	switch err := m.office.Depart(ctx, restart); {
 	case err != nil:
-		log.Info("remaining in the fleet", "reason", err)
+		log.Info("this edge remains a fleet member after shutdown", "reason", err)
 	case !restart && m.runner.OnStandby():
 		log.Info("left the fleet")
 	}

@@ -90,7 +90,7 @@ func (t *testCaller) TestCall(ctx context.Context, number, side string) (admin.T
 	case t.slots <- struct{}{}:
 		defer func() { <-t.slots }()
 	default:
-		return admin.TestCall{}, admin.NewProblem(http.StatusConflict, "busy", "%d test calls are in progress on this edge; wait for one to end", maxManualCalls)
+		return admin.TestCall{}, admin.NewProblem(http.StatusConflict, "busy", "too many test calls in progress on this edge (%d); wait for one to end", maxManualCalls)
 	}
 	cfg := t.config()
 	_, via, err := findTestListener(cfg)
