@@ -133,7 +133,7 @@ func checkTariff(public, n PublicNumber) error {
 	case tariff.Premium(n):
 		return errors.New("is a premium-rate number and " + notListed + "; add its prefix there")
 	case !tariff.Domestic(public, n):
-		return errors.New("is in another country and " + notListed + "; add its prefix there")
+		return errors.New("is an international number; to allow it, add its prefix to the route's destinations.allow")
 	}
 	return nil
 }

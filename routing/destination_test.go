@@ -12,7 +12,7 @@ func TestCheckDestination(t *testing.T) {
 		{"", "+14155550100", ""},
 		{"", "+12025550143", "leads back"},
 		{"", "+12029760100", "premium"},
-		{"", "+442079460113", "another country"},
+		{"", "+442079460113", "is an international number"},
 		{"", "+12029110000", ""},
 		{"", "+19112345678", "cannot be dialed"},
 		{"+44", "+442079460113", ""},

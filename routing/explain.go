@@ -81,7 +81,7 @@ func (t *trace) override(o *Override, kind OverrideKind, sure bool) {
 	case o.Kind == OverrideNone:
 		t.say("override", "none")
 	case !sure:
-		t.say("override", "%s, but the start or end of %s is within the clock error", kind, o.span())
+		t.say("override", "%s, but the override (%s) starts or ends within this edge's clock error", kind, o.span())
 	case kind == OverrideNone:
 		t.say("override", "%s is not active; it applies during %s", o.Kind, o.span())
 	default:
@@ -95,7 +95,7 @@ func (o *Override) span() string {
 
 func (t *trace) emergency(side RoutingAuthority) {
 	if t != nil {
-		t.say("emergency", "an emergency switch routes it to %s", side)
+		t.say("emergency", "an emergency switch routes the number to %s", side)
 	}
 }
 
@@ -209,7 +209,7 @@ func (t *trace) rescue(d *Decision, word Because) {
 		return
 	}
 	if d.Rescue == nil {
-		t.say("rescue", "%s is allowed, but the other side has no usable route", word)
+		t.say("rescue", "%s is enabled, but the other side has no usable route", word)
 		return
 	}
 	t.say("rescue", "%s if %s fails: %s", word, d.Route.ID, d.Rescue.ID)

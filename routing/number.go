@@ -104,7 +104,7 @@ func (o *Override) Check() error {
 	case missing != nil:
 		return fmt.Errorf("%s override with no %s", o.Kind, strings.Join(missing, " or "))
 	case !o.From.Before(o.Until):
-		return fmt.Errorf("%s override whose until (%s) is not after its from (%s)", o.Kind,
+		return fmt.Errorf("%s override whose end time (until %s) is not after its start time (from %s)", o.Kind,
 			o.Until.UTC().Format(time.RFC3339), o.From.UTC().Format(time.RFC3339))
 	}
 	return nil

@@ -37,7 +37,7 @@ func OfEdge() []Format {
 		one("call journal", "DATA_DIR/journal/", last(CallJournal)),
 		{"calls in it", "DATA_DIR/journal/", [2]int{1, DialogEgress}, [2]int{Dialog, DialogEgress}},
 		one("store clock", "DATA_DIR/clock.json", Clock),
-		one("records of calls", "DATA_DIR/records/", Records),
+		one("call records", "DATA_DIR/records/", Records),
 		OfBackup(),
 	}
 }

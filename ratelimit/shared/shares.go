@@ -137,7 +137,7 @@ func (s *Shares) Report(ctx context.Context, doors []Door) error {
 	var failed error
 	for part := range slices.Chunk(rows, batch) {
 		if err := s.exchange(ctx, part); err != nil {
-			failed = fmt.Errorf("shared: report shares of %d trunks: %w", len(rows), err)
+			failed = fmt.Errorf("shared limits: cannot report usage for %d trunks: %w", len(rows), err)
 			break
 		}
 	}
@@ -239,7 +239,7 @@ func (s *Shares) tell(err error, trunks int) {
 	s.mu.Unlock()
 	switch {
 	case err != nil && !was:
-		s.o.Log.Warn("shared limits: Redis is not responding; keeping this edge's current share", "trunks", trunks, "error", err)
+		s.o.Log.Warn("shared limits: Redis is not responding; keeping this edge's current share of each limit", "trunks", trunks, "error", err)
 	case err == nil && was:
 		s.o.Log.Info("shared limits: Redis is responding again; rebalancing shares", "trunks", trunks)
 	}

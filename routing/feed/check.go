@@ -184,7 +184,7 @@ func (f *Feed) judge(ctx context.Context, src *source) error {
 	})
 	if lost+ahead > 0 {
 		f.counts.repairs.Add(1)
-		f.opts.Log.Warn("records were modified directly in Redis; applying newer versions, and keeping the in-memory copy of deleted or reverted records (marked as lost)",
+		f.opts.Log.Warn("records were modified directly in Redis; newer records are applied; deleted or reverted records are kept in memory and marked as lost",
 			"lost_in_store", lost, "taken", ahead)
 	}
 	return err

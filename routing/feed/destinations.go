@@ -171,10 +171,10 @@ func (s *Store) checkPath(n routing.PublicNumber, paths map[routing.PublicNumber
 			continue
 		}
 		// Without a configuration, assume a route with a gateway and the default policy.
-		route, hint := &routing.Route{Authority: side.authority, Gateways: make([]routing.Gateway, 1)}, " (the routes are unknown without --config)"
+		route, hint := &routing.Route{Authority: side.authority, Gateways: make([]routing.Gateway, 1)}, " (add --config to check it against the configured routes)"
 		if s.opts.Routes != nil {
 			if route = s.opts.Routes.Route(side.route, side.authority); route == nil || route.Authority != side.authority {
-				return &FieldError{side.field, fmt.Sprintf("requires a route, but %s has no route %s", side.authority, cmp.Or(side.route, "set as its default"))}
+				return &FieldError{side.field, fmt.Sprintf("requires a route, but the %s side has no %s route", side.authority, cmp.Or(side.route, "default"))}
 			}
 			hint = " (route " + string(route.ID) + ")"
 		}

@@ -23,7 +23,7 @@ func TestImportChecksDestinations(t *testing.T) {
 		{"+12025550103,,+19005550100", "premium"},
 		{"+12025550104,,sip:a.pbx.example", "not allowed"},
 		{"+12025550104,pbx,sip:a.pbx.example", ""},
-		{"+12025550105,gone,+12025550177", "no route gone"},
+		{"+12025550105,gone,+12025550177", "side has no gone route"},
 	} {
 		rows, err := ReadRows(strings.NewReader("routing_authority,public_number,legacy_route,legacy_destination\nlegacy,"+c.row+"\n"), "numbers.csv")
 		if err != nil {

@@ -19,7 +19,7 @@ const (
 )
 
 // ErrBusy says that as many direct lookups are under way as may be.
-var ErrBusy = fmt.Errorf("feed: %d direct lookups are already in progress; try another edge", maxLookups)
+var ErrBusy = fmt.Errorf("feed: too many Redis reads in progress (%d); try another edge", maxLookups)
 
 // Lookup is what is believed about n. While the first load runs, a number that
 // the table does not have yet is asked of the store itself, for at most 100 ms;

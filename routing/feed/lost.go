@@ -79,7 +79,7 @@ func (s *Store) ReapplyAll(ctx context.Context, all []Lost) (map[Outcome]int, er
 			n := &all[i].Number
 			r, err := s.Reapply(ctx, "reapply-"+strconv.FormatUint(n.Revision, 10), all[i])
 			if err != nil {
-				return fmt.Errorf("after %d of %d: %w", i, len(all), err)
+				return fmt.Errorf("stopped after %d of %d records: %w", i, len(all), err)
 			}
 			counts[r.Outcome]++
 		}

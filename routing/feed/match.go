@@ -20,7 +20,7 @@ func ReadMatch(conditions []string) (Match, error) {
 		name, text, ok := strings.Cut(c, "=")
 		f := named[name]
 		if !ok || f == nil {
-			return nil, fmt.Errorf("%.80q is not a filter such as porting_state=armed; valid fields are %s", c, columns())
+			return nil, fmt.Errorf("invalid filter %.80q; use FIELD=VALUE, such as porting_state=armed; valid fields are %s", c, columns())
 		}
 		if isPhoneNumber(name, text) {
 			text = strictly(e164.Plan{}, text)

@@ -41,7 +41,7 @@ func (e *SucceededError) Error() string {
 type MovedError struct{ Followed, Named string }
 
 func (e *MovedError) Error() string {
-	return fmt.Sprintf("Sentinel reports redis at %.80s as the master instead of %.80s", e.Named, e.Followed)
+	return fmt.Sprintf("Sentinel reports that the Redis master is %.80s, not %.80s", e.Named, e.Followed)
 }
 
 // readRole reads the replication section of INFO.
@@ -108,7 +108,7 @@ func (f *Feed) believes(cmd *redis.StringCmd) error {
 		// seq or digest, and each partition's is compared with its next answer.
 		f.counts.histories.Add(1)
 		f.disputes = [Partitions]dispute{}
-		f.opts.Log.Warn("Redis replication history changed; comparing all partitions", "redis", Address(f.rdb))
+		f.opts.Log.Warn("Redis replication history changed; checking the number table against Redis", "redis", Address(f.rdb))
 	}
 	f.history = r.history
 	return nil

@@ -315,7 +315,7 @@ func (o *RowReader) check() (plan e164.Plan, err error) {
 	if o.Country != "" {
 		var ok bool
 		if plan, ok = e164.PlanFor(o.Country); !ok {
-			return plan, &OptionError{"country", fmt.Sprintf("%.20q is not a country; use a two-letter code such as US or DE", o.Country)}
+			return plan, &OptionError{"country", fmt.Sprintf("%.20q is not a country code; use a two-letter code such as US or DE", o.Country)}
 		}
 	}
 	var names []string

@@ -186,7 +186,7 @@ func TestOrdinaryExports(t *testing.T) {
 	checkExports(t, []export{
 		{name: "Teams types", text: "TelephoneNumber,NumberType\n+12025550140,OperatorConnect\n", numbers: dc1, fields: dc1 + " routing_authority legacy\n", says: `--map "NumberType="`},
 		{name: "Zoom types", text: "Number,Number Type\n+12025550140,Toll\n+18005550140,Toll Free\n", numbers: dc1 + " +18005550140", fields: "number_type local"},
-		{name: "extensions", text: "LineURI,User\ntel:+12025550140;ext=11,a\ntel:+12025550140;ext=12,b\n+1 202 555 0141 x7,c\n", numbers: dc2, says: "is ignored; calls are routed by +12025550140 (3 rows)"},
+		{name: "extensions", text: "LineURI,User\ntel:+12025550140;ext=11,a\ntel:+12025550140;ext=12,b\n+1 202 555 0141 x7,c\n", numbers: dc2, says: "is ignored; only +12025550140 is used for routing (3 rows)"},
 		{name: "extension and DID", country: "US", text: "Number,DID\n101,202-555-0140\n", numbers: dc1},
 		{name: "two formats", text: "Number,E164\n(202) 555-0140,+12025550140\n", numbers: dc1},
 		{name: "aligned", country: "US", text: "Id   Customer  Phone Number    Note\n1    Acme Inc  (202) 555-0140  a, b\n2              202-555-0141\n", numbers: dc2, fields: "customer_assignment Acme Inc routing"},

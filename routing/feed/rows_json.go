@@ -206,7 +206,7 @@ func (r *rowReader) envelope(members, lists []node, depth int) {
 		lists = filled
 	}
 	if len(lists) > 1 {
-		r.wrong(lists[1].line, "", fmt.Sprintf("numbers in the lists %s and %s", quoted(lists[0].key), quoted(lists[1].key)), fmt.Sprintf("one list; to ignore one, add --map %q", lists[1].key+"="))
+		r.wrong(lists[1].line, "", fmt.Sprintf("phone numbers in the lists %s and %s", quoted(lists[0].key), quoted(lists[1].key)), fmt.Sprintf("one list; to ignore one, add --map %q", lists[1].key+"="))
 		return
 	}
 	if lists[0].isList() {

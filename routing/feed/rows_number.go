@@ -78,7 +78,7 @@ func (r *rowReader) number(line int, c cell, row []cell, fail report) (span e164
 	}
 	if extension {
 		r.warn("extension", line, func() string {
-			return fmt.Sprintf("the extension in %s is ignored; calls are routed by %s", quoted(c.value), span)
+			return fmt.Sprintf("the extension in %s is ignored; only %s is used for routing", quoted(c.value), span)
 		})
 	}
 	return span, extension

@@ -103,7 +103,7 @@ func (s *Store) master(ctx context.Context, p int) (*redis.Client, error) {
 	case *redis.ClusterClient:
 		return c.MasterForKey(ctx, s.keys.meta(p))
 	}
-	return nil, fmt.Errorf("a client of type %T has no master", s.rdb)
+	return nil, fmt.Errorf("cannot find the master with a Redis client of type %T", s.rdb)
 }
 
 // spread writes a mark and waits for it: WAIT counts what its own connection has

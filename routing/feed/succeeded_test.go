@@ -111,7 +111,7 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	if _, moved := errors.AsType[*MovedError](visit.rdb.Ping(ctx).Err()); !moved {
 		t.Error("the second connection of a visit goes to another master than the first")
 	}
-	if log.count("Sentinel reports redis at "+b.addr) != 1 {
+	if log.count("Sentinel reports that the Redis master is "+b.addr) != 1 {
 		t.Errorf("it was left for another reason:\n%s", log.buf.String())
 	}
 	eventually(t, "and the table is fresh", func() bool { return f.Age() < 500*time.Millisecond && f.Stats().Histories == 1 })
