@@ -179,7 +179,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 		e.Pair.Prepared = entry.Revision
 	case KindCommitted, KindAborted:
 		if prepared.id() != entry.ID {
-			return e, fmt.Errorf("found the outcome of revision %s, but the prepared revision is %q", entry.ID, prepared.id())
+			return e, fmt.Errorf("an outcome is recorded for revision %s, but the revision awaiting an outcome is %q", entry.ID, prepared.id())
 		}
 		if entry.Kind == KindCommitted {
 			return e.committed(), nil

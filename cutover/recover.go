@@ -87,7 +87,7 @@ func (b Blocked) Error() string {
 		case WhyReport:
 			all = append(all, fmt.Sprintf("%s (a member of revision %s) has not reported. Start it, or if it is permanently stopped: %s", o.Member, o.Revision, o.Member.OffCommand()))
 		case WhyJournal:
-			all = append(all, fmt.Sprintf("%s was declared off, but may have routed calls with revision %s after %s. Restore its journal or, if the edge stopped earlier, record the stop time: %s --stopped TIME",
+			all = append(all, fmt.Sprintf("%s was declared off, but may have used revision %s to route calls after %s. Restore that edge's journal. If it stopped before that time, record when: %s --stopped TIME",
 				o.Member, o.Revision, stamp(o.Differs), o.Member.OffCommand()))
 		case WhyWitness:
 			all = append(all, fmt.Sprintf("no active member of revision %s has reported, so later revisions may be missing. Start one of those edges, or if none is left: cutoverctl store init --reason \"no edge is left\"", o.Revision))

@@ -102,7 +102,7 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 	if next.Floats() {
 		after, until := Room(s.Committed, next)
 		if !soonest.After(after) || !before(soonest, until) {
-			return nil, fmt.Errorf("revision %s: the earliest possible time, %s, is not between %s and the next change at %s; schedule it after that change", next.ID, stamp(soonest), stamp(after), stamp(until))
+			return nil, fmt.Errorf("revision %s cannot take effect until %s, which is not between %s and the next change at %s; schedule it after that change", next.ID, stamp(soonest), stamp(after), stamp(until))
 		}
 		next = next.Filled(soonest)
 	}
@@ -114,7 +114,7 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 		return nil, fmt.Errorf("revision %s takes effect at %s, within the lead time of %s; schedule it for %s or later", next.ID, stamp(d), f.Lead, stamp(soonest))
 	}
 	if b := Behind(s.Committed, next); now.Before(b.Add(f.Guard)) {
-		return nil, fmt.Errorf("revision %s drops a cutover whose last flip is at %s; wait until the guard time (%s) has elapsed after that flip", next.ID, stamp(b), f.Guard)
+		return nil, fmt.Errorf("revision %s removes a cutover whose last flip is at %s; wait until the guard time (%s) has elapsed after that flip", next.ID, stamp(b), f.Guard)
 	}
 	s.Pending, s.Acked, s.Deadline = next, map[MemberID]bool{}, now.Add(f.PrepareTimeout)
 	if d != Never && d.Add(-f.Guard).Before(s.Deadline) {
@@ -324,7 +324,7 @@ func (s *Store) Adopt() error {
 	case err != nil:
 		return err
 	case s.Committed == nil || s.liveBut(""):
-		return errors.New("nothing to adopt: the chain has an active member, or does not exist")
+		return errors.New("cannot adopt the revision chain: it does not exist, or still has an active edge")
 	}
 	s.Adopted = true
 	return nil

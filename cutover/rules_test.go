@@ -77,9 +77,9 @@ func TestRule01WhatMayFollowWhat(t *testing.T) {
 		"is missing; upload it": func(r *Revision) {
 			r.Schedule[0] = Cutover{ID: "c-8", List: list(7).ID(), Count: 10, First: routing.Legacy}
 		},
-		"changed its numbers":    func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
-		"members must be sorted": func(r *Revision) { r.Members = []MemberID{"b~1", "a~1"} },
-		"is shorter than guard":  func(r *Revision) { r.Fleet.Lead = time.Second },
+		"changed its numbers":            func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
+		"members must be sorted":         func(r *Revision) { r.Members = []MemberID{"b~1", "a~1"} },
+		"is shorter than the guard time": func(r *Revision) { r.Fleet.Lead = time.Second },
 	} {
 		_, err := s.Propose(w.next(change), w.now)
 		refused(t, err, says)

@@ -35,11 +35,11 @@ func (r *Revision) Validate() error {
 	}
 	switch first := r.Previous == ""; {
 	case r.Number == 0 || r.Number >= 1<<40:
-		return fail("number %d is out of range; revisions are numbered from 1", r.Number)
+		return fail("invalid revision number %d; revisions are numbered from 1", r.Number)
 	case first != (r.Number == 1):
-		return fail("number %d is inconsistent with previous revision %q: only the first revision has number 1 and no predecessor", r.Number, r.Previous)
+		return fail("invalid revision number %d with previous revision %q; revision 1 must have no previous revision, and all others must have one", r.Number, r.Previous)
 	case !first && (!isHex(string(r.Previous), 32) || r.Previous == r.ID):
-		return fail("previous %.40q must be the ID of another revision", r.Previous)
+		return fail("invalid previous revision %.40q; use the ID of another revision", r.Previous)
 	case len(r.Members) == 0 || len(r.Members) > MaxMembers:
 		return fail("has %d members, but must have 1 to %d", len(r.Members), MaxMembers)
 	case len(r.Schedule) > MaxCutovers:
@@ -81,11 +81,11 @@ func (m MemberID) Check() error {
 func (f *Fleet) Check() error {
 	for what, d := range map[string]time.Duration{"guard": f.Guard, "lead": f.Lead, "prepare_timeout": f.PrepareTimeout} {
 		if d <= 0 || d > time.Hour || d%time.Microsecond != 0 {
-			return fmt.Errorf("fleet: %s %s must be a whole number of microseconds, greater than 0 and at most 1h", what, d)
+			return fmt.Errorf("fleet: invalid %s %s; use a whole number of microseconds, greater than 0 and at most 1h", what, d)
 		}
 	}
 	if f.Lead < f.Guard {
-		return fmt.Errorf("fleet: lead %s is shorter than guard %s, so edges could never acknowledge a change in time", f.Lead, f.Guard)
+		return fmt.Errorf("fleet: the lead time (%s) is shorter than the guard time (%s), so edges could never acknowledge a change in time", f.Lead, f.Guard)
 	}
 	return nil
 }
@@ -99,7 +99,7 @@ func (c *Cutover) check() error {
 	case c.Count < 1 || c.Count > MaxList:
 		return fmt.Errorf("cutover %s: count %d must be between 1 and %d", c.ID, c.Count, MaxList)
 	case c.First > routing.SpeakOps:
-		return fmt.Errorf("cutover %s: first is not a valid routing_authority", c.ID)
+		return fmt.Errorf("cutover %s: the starting side (\"first\") is not a valid routing_authority", c.ID)
 	case len(c.Turns) > MaxTurns:
 		return fmt.Errorf("cutover %s: %d flips exceed the limit of %d; settle it and plan a new cutover", c.ID, len(c.Turns), MaxTurns)
 	}
@@ -111,7 +111,7 @@ func (c *Cutover) check() error {
 			return fmt.Errorf("cutover %s: flip %d does not change the side: the numbers are already routed to %s", c.ID, i+1, t.Authority)
 		case floating:
 		case t.At.Before(earliest) || !t.At.Before(latest) || t.At.Nanosecond()%1000 != 0:
-			return fmt.Errorf("cutover %s: flip %d: %s must be in whole microseconds, between the years 2000 and 2199", c.ID, i+1, t.At.UTC().Format(time.RFC3339Nano))
+			return fmt.Errorf("cutover %s: flip %d: invalid time %s; use whole microseconds and a year from 2000 to 2199", c.ID, i+1, t.At.UTC().Format(time.RFC3339Nano))
 		case i > 0 && !t.At.After(c.Turns[i-1].At):
 			return fmt.Errorf("cutover %s: flip %d must be later than flip %d", c.ID, i+1, i)
 		}
@@ -127,7 +127,7 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		return fmt.Errorf("revision %s: %s", next.ID, fmt.Sprintf(format, args...))
 	}
 	if next.Previous != prev.id() || next.Number != prev.number()+1 {
-		return fail("follows %q as number %d, but the current revision is %q, number %d; retry from the current revision",
+		return fail("this revision (#%[2]d) is based on %[1]q, but the current revision is %[3]q (#%[4]d); retry from the current revision",
 			next.Previous, next.Number, prev.id(), prev.number())
 	}
 	joined := false

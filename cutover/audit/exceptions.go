@@ -154,7 +154,7 @@ func (a *Auditor) chained(d *Decision) (string, bool) {
 		case leg.Edge != d.Edge || leg.Number != d.Number || leg.Caller != d.Caller:
 			return "the preceding call " + call + " has a different edge, number or caller", true
 		case between < -nearby || between > chainWindow:
-			return "call " + call + " did not start shortly before the next one", true
+			return "call " + call + " and the next call started too far apart, or out of order, to be a loop", true
 		case a.heard(call, next.At.Add(-nearby)):
 			return "call " + call + " rang or ended before the next one arrived", true
 		}
@@ -232,7 +232,7 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		holder = routing.SpeakOps
 	}
 	if c.Authority != holder.Other().String() {
-		return "that exception only sends calls to " + holder.Other().String()
+		return "that reason applies only to calls rerouted to " + holder.Other().String()
 	}
 	if t := a.known.of(d.Number); t != nil && !d.Interval.Latest.Before(t.since) {
 		if holds, sure := t.line.During(d.Interval); !sure || holds != holder {
@@ -251,7 +251,7 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		gone := slices.Contains(letGo, at.Code)
 		down := at.Code == 0 || at.Code == 408 || at.Code >= 500 && at.Code < 600
 		if holder == routing.Legacy && !gone || holder == routing.SpeakOps && !down {
-			return "gateway " + at.Gateway + " on the " + holder.String() + " side did not fail with a qualifying response (" + at.Result + ")"
+			return "gateway " + at.Gateway + " on the " + holder.String() + " side returned a result that does not justify rerouting (" + at.Result + ")"
 		}
 	}
 	if len(tried) < len(d.Gateways) {

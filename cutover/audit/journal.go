@@ -246,7 +246,7 @@ func (a *Auditor) linked(order []*Entry) {
 		case p > 1 && before != nil && e.Previous != before.Hash:
 			a.found("journal_broken", []string{before.Where, e.Where}, "entry %s does not link to %s", e.ID, before.ID)
 		case p == 1 && e.get("kind") != "generation":
-			a.found("journal_broken", []string{e.Where}, "entry %s is not a valid first entry of a generation", e.ID)
+			a.found("journal_broken", []string{e.Where}, "entry %s is the first of its generation, but its kind is not \"generation\"", e.ID)
 		case i > 0 && e.Previous != "" && !hashes[e.Previous]:
 			a.unproved("entries of the journal are missing before one that is there")
 		}
@@ -286,7 +286,7 @@ func (a *Auditor) follows(n uint64, k *commit) {
 	case prev == nil:
 		return
 	case next.Previous != prev.ID:
-		a.found("two_chains", []string{before.Where, k.Where}, "revision %d follows %s, but revision %d is %s", n, next.Previous, n-1, prev.ID)
+		a.found("two_chains", []string{before.Where, k.Where}, "revision %d is based on %s, but the committed revision %d is %s", n, next.Previous, n-1, prev.ID)
 		return
 	}
 	for _, c := range next.Schedule {
@@ -296,7 +296,7 @@ func (a *Auditor) follows(n uint64, k *commit) {
 		}
 		d := differs(was, c.Turns)
 		if !d.IsZero() && !d.After(k.at()) && k.get("because") != "recovery" {
-			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s effective %s, but was not committed until %s",
+			a.found("history_rewritten", []string{before.Where, k.Where}, "revision %d changes cutover %s retroactively: it took effect at %s but was not committed until %s",
 				n, c.ID, d.Format(time.RFC3339Nano), k.at().Format(time.RFC3339Nano))
 		}
 	}

@@ -103,6 +103,6 @@ func (a *Auditor) shows(number string, t *truth, calls []*Decision) {
 			break
 		}
 	}
-	a.found("no_single_instant", where, "%s: a call during %s was routed to %s %s; no ordering of the calls is consistent with the number's %d scheduled flips",
+	a.found("no_single_instant", where, "%s: a call during %s was routed to %s %s; the number's %d scheduled flips cannot explain this sequence of calls",
 		number, span(a.window(late)), late.Authority, says, len(t.turns))
 }

@@ -48,7 +48,7 @@ func (a *Auditor) oneAnswer(d *Decision) {
 		return
 	}
 	if before.Authority != d.Authority {
-		a.found("revision_disagrees", []string{before.Where, d.Where}, "under revision %d of %s one call went to %s (%s) and another to %s (%s)",
+		a.found("revision_disagrees", []string{before.Where, d.Where}, "revision %d routed calls to %s inconsistently: one to %s (%s) and another to %s (%s)",
 			d.Revision, d.Number, before.Authority, before.Because, d.Authority, d.Because)
 	}
 }
@@ -118,7 +118,7 @@ func (a *Auditor) flips() {
 				continue
 			}
 			if before.Interval.Earliest.After(after.Interval.Latest) {
-				a.found("flip_goes_back", []string{after.Where, before.Where}, "%s was cut over under revision %d, but a later call still went to %s",
+				a.found("flip_goes_back", []string{after.Where, before.Where}, "%s flipped under revision %d, but a later call was still routed to %s",
 					key.number, key.revision, before.Authority)
 			}
 		}

@@ -44,7 +44,7 @@ func (e *ExistsError) Error() string {
 		return fmt.Sprintf("Redis lost its data, and the edges are restoring it (reported so far: %s); wait for the recovery to finish", list(e.Reported))
 	}
 	if e.Live {
-		return fmt.Sprintf("revision %d (%s) still has an active edge; start that edge, or declare it off first", e.Number, e.Committed)
+		return fmt.Sprintf("Redis is already initialized, and revision %d (%s) still has an active edge; start that edge, or declare it off first", e.Number, e.Committed)
 	}
 	if e.Number == 0 {
 		return "Redis is already initialized; start an edge"
@@ -102,7 +102,7 @@ type RoomError struct {
 
 func (e *RoomError) Error() string {
 	if !e.Before.IsZero() && !e.Earliest.Before(e.Before) {
-		return fmt.Sprintf("the change cannot take effect until %s, too late to replace the flip at %s; wait for that flip, then retry if needed", clockTime(e.Earliest), clockTime(e.Before))
+		return fmt.Sprintf("too late to replace the flip at %[2]s: the change cannot take effect until %[1]s; wait for that flip, then retry if needed", clockTime(e.Earliest), clockTime(e.Before))
 	}
 	return fmt.Sprintf("the change would take effect at %s, before the preceding flip at %s; wait for that flip", clockTime(e.Earliest), clockTime(e.After))
 }
@@ -111,7 +111,7 @@ func (e *RoomError) Error() string {
 type UnsettledError struct{ Behind time.Time }
 
 func (e *UnsettledError) Error() string {
-	return fmt.Sprintf("cannot drop a cutover until after its last flip at %s; try again later", clockTime(e.Behind))
+	return fmt.Sprintf("cannot remove a cutover from the schedule until after its last flip at %s; try again later", clockTime(e.Behind))
 }
 
 // MemberError says what is wrong with an edge in a step.
@@ -178,7 +178,7 @@ type EarlyError struct {
 }
 
 func (e *EarlyError) Error() string {
-	return fmt.Sprintf("revision %s can still be acknowledged until %s; only an operator can abort it earlier", e.ID, clockTime(e.Deadline))
+	return fmt.Sprintf("revision %s is pending until %s; only an operator can abort it earlier", e.ID, clockTime(e.Deadline))
 }
 
 // AbortedError says that a revision was aborted, with the reason as it was given.

@@ -235,7 +235,7 @@ func (l *Ledger) proposed(id cutover.RevisionID, a answer, prev *cutover.Revisio
 // remember caches the result of decoding the revision with the given ID.
 func (l *Ledger) remember(id cutover.RevisionID, r *cutover.Revision, err error) (*cutover.Revision, error) {
 	if err == nil && r.ID != id {
-		err = fmt.Errorf("it belongs to revision %s", r.ID)
+		err = fmt.Errorf("the stored content belongs to revision %s", r.ID)
 	}
 	if err != nil {
 		return nil, &feed.KeyError{Key: l.keys.all[1], Problem: fmt.Sprintf("body of %s: %v", id, err)}

@@ -70,7 +70,7 @@ func TestRule2RefusesWhatComesTooSoonOrOutOfOrder(t *testing.T) {
 			}
 			return errors.As(err, &room)
 		})
-		if !strings.Contains(room.Error(), "replaces") || room.Before != near.Cutover("c-1").Last() {
+		if !strings.Contains(room.Error(), "too late to replace") || room.Before != near.Cutover("c-1").Last() {
 			t.Fatal(room)
 		}
 		// Nothing is dropped before its last step is behind for a guard.

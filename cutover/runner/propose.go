@@ -269,7 +269,7 @@ func (p *proposer) confirmed(ctx context.Context, made ledger.Proposed, off []cu
 			return c, nil
 		}
 		if err := sleep(ctx, busy); err != nil {
-			return c, &UnconfirmedError{made.Revision.ID, fmt.Errorf("it is committed, but these edges have not confirmed saving it: %v", c.Missing)}
+			return c, &UnconfirmedError{made.Revision.ID, fmt.Errorf("the change is committed, but these edges have not confirmed saving it: %v", c.Missing)}
 		}
 	}
 }

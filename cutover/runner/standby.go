@@ -192,13 +192,13 @@ func (s *state) resumeStandby() error {
 	var d departure
 	var sb *standby
 	if err = json.Unmarshal(text, &d); err == nil && d.Committed == nil {
-		err = errors.New("it has no revision")
+		err = errors.New("the file contains no revision")
 	}
 	if err == nil {
 		sb, err = newStandby(&d, s.opts.SettleGrace, s.storage.list)
 	}
 	if err != nil {
-		s.log.Warn("cutover: departure record is unusable; not taking calls until the edge has rejoined", "error", err)
+		s.log.Warn("cutover: cannot use the state saved at shutdown; not taking calls until the edge has rejoined", "error", err)
 		sb, err = newStandby(&departure{Committed: &cutover.Revision{}}, 0, s.storage.list)
 	}
 	if err != nil {

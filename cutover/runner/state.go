@@ -128,7 +128,7 @@ func (s *state) serves() (bool, string) {
 		return false, "Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\"; to restore a backup: cutoverctl restore FILE"
 	}
 	if name, ok := s.replaces(&v); ok {
-		return false, fmt.Sprintf("%s is registered with a different data directory. If that directory is lost and no other process runs as %s: cutoverctl edges replace %s", name, name, name)
+		return false, fmt.Sprintf("%s previously joined the fleet with a different data directory. If that directory is lost and no other process is running as %s, run: cutoverctl edges replace %s", name, name, name)
 	}
 	if !v.Recovered {
 		return false, "Redis has not recovered: " + v.Blocked.Error()

@@ -62,7 +62,7 @@ func (f Office) emergencyRequest(by admin.Person, in *admin.EmergencyRequest) (r
 	}
 	limit := min(emergency.MaxDuration, cmp.Or(f.peering.Load().MaxEmergency, emergency.MaxDuration))
 	if r.For, err = time.ParseDuration(in.For); err != nil || r.For < time.Second || r.For > limit {
-		return nil, orders.Errorf(orders.Invalid, "an emergency switch must last between 1s and %s, not %.40q; to extend a switch, run the command again", limit, in.For)
+		return nil, orders.Errorf(orders.Invalid, "an emergency switch must last between 1s and %s, not %.40q; if you need more time, run the command again later", limit, in.For)
 	}
 	return r, r.To.UnmarshalText([]byte(in.To))
 }

@@ -138,7 +138,7 @@ func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d 
 		return err
 	}
 	if id == f.opts.Runner.Self() {
-		return admin.NewProblem(http.StatusConflict, "refused", "this edge is handling the request, so it is still running; stop it and send the request to another edge")
+		return admin.NewProblem(http.StatusConflict, "refused", "an edge cannot declare itself off; stop this edge and send the request to another edge")
 	}
 	at := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == id })
 	if at >= 0 && s.Now.Sub(beats[at].At) < runner.Missing && beats[at].Serving {

@@ -46,7 +46,7 @@ func (f Office) Degraded() (all []admin.Reason) {
 		all = append(all, admin.Reason{Because: "disk_full", Detail: problem})
 	}
 	if f.opts.Runner.OnStandby() {
-		all = append(all, admin.Reason{Because: "standby", Detail: "this edge has not rejoined the fleet since it stopped; it is routing calls using another edge's copy of the cutovers"})
+		all = append(all, admin.Reason{Because: "standby", Detail: "this edge restarted and has not rejoined the fleet; it is routing calls using another edge's copy of the cutover schedule"})
 	}
 	if problems := f.members.Unreachable(); f.members.Removes() && len(problems) > 0 {
 		all = append(all, admin.Reason{Because: "peer_unreachable", Detail: "these edges are running but cannot be reached directly, so they cannot be fenced or removed automatically: " + strings.Join(problems, "; ")})
