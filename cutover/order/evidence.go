@@ -123,10 +123,10 @@ func (t Tally) add(p *Plan, numbers Numbers, s Signal) (Tally, Verdict) {
 			if !known && len(t.Early) < maxEarly {
 				t.Early = append(slices.Clone(t.Early), s.Originator)
 			}
-			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "the call arrived natively before the window opened"}
+			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "the call arrived without forwarding before the window opened"}
 		case known || len(t.Early) == maxEarly:
 			t.Ignored++
-			return t, Verdict{Why: s.Originator + " sent native calls before the window opened, so its calls do not prove the port"}
+			return t, Verdict{Why: s.Originator + " was already sending calls without forwarding before the window opened, so its calls are not evidence of the port"}
 		}
 	}
 	if why := refusal(p, numbers, &s); why != "" {
@@ -154,9 +154,9 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	case p.Mode != OnEvidence || r == nil:
 		return "this cutover does not flip on evidence"
 	case s.At.Before(p.WindowOpen.UTC):
-		return "seen before the window opened"
+		return "the evidence was seen before the window opened"
 	case s.At.After(p.WindowClose.UTC):
-		return "seen after the window closed"
+		return "the evidence was seen after the window closed"
 	case !numbers.Has(s.PublicNumber):
 		return s.PublicNumber.String() + " is not in the order"
 	case s.Kind == ProviderWebhook && r.Webhook, s.Kind == PortabilityLookup:

@@ -87,7 +87,7 @@ func (l *linter) rescues(route *routing.Route) {
 	r := l.p.Rescue
 	wants := route.Authority == routing.Legacy && r.EarlyDisconnect || route.Authority == routing.SpeakOps && r.FallbackAfterCut
 	if wants && !route.Rescue {
-		l.say("no_rescue_route", string(route.ID), "enable rescue on the route, or remove the rescue from the plan", "the plan relies on a rescue that this route does not allow")
+		l.say("no_rescue_route", string(route.ID), "enable rescue on the route, or disable it in the plan", "the plan enables rescue (retrying failed calls on the other side), but this route does not allow it")
 	}
 }
 
@@ -143,7 +143,7 @@ func (l *linter) edges() {
 		l.say("no_edges", "fleet", "start an edge and wait until it is ready", "no edge has joined the fleet")
 	}
 	if need := l.f.Store.Error + 2*widest; l.f.Fleet.Guard < need {
-		l.say("guard_small", "guard", "synchronize the clocks and check the latency to Redis: cutoverctl edges", "the fleet's guard time is %s, but the current clock error requires at least %s", l.f.Fleet.Guard, need)
+		l.say("guard_small", "guard", "synchronize the clocks and check the latency to Redis: cutoverctl edges", "the fleet's guard time (its margin for clock error) is %s, but must be at least %s", l.f.Fleet.Guard, need)
 	}
 }
 

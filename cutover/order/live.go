@@ -235,6 +235,6 @@ func (s *stepping) settled() string {
 		s.must(routing.Settled)
 	}
 	o.Live = nil
-	s.tell("order.settled", "order %s: the number records now have the final routing_authority", o.ID)
+	s.tell("order.settled", "order %s: the new routing_authority was saved to the number records", o.ID)
 	return ""
 }

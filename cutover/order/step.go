@@ -123,8 +123,8 @@ func (s *stepping) page(what, text string, args ...any) {
 var elsewhere = map[routing.PortingState]string{
 	routing.FOCConfirmed:    "record the FOC date with cutoverctl orders foc, or clear the exception with cutoverctl orders clear ORDER KIND --reason TEXT",
 	routing.Armed:           "arm the cutover with cutoverctl arm",
-	routing.Activating:      "it is set when the cutover flips",
-	routing.CPRActive:       "it is set when the cutover flips",
+	routing.Activating:      "the state changes automatically when the cutover flips",
+	routing.CPRActive:       "the state changes automatically when the cutover flips",
 	routing.PartiallyActive: "record the active numbers with cutoverctl orders activated",
 	routing.Ported:          "use cutoverctl orders activated",
 	routing.Rejected:        "use cutoverctl orders reject ORDER --reason TEXT",
@@ -260,7 +260,7 @@ func (s *stepping) foc(f FOC) string {
 	case !r.none():
 		return r.err().Error()
 	case f.Due.UTC.IsZero() || !f.Until.IsZero() && f.Until.UTC.IsZero():
-		return "the FOC time has no UTC value; include a time zone"
+		return "cannot convert the FOC time to UTC; include a time zone"
 	case !takesFOC(s.o.PortingState):
 		return fmt.Sprintf("the order is in state %s, and only a submitted order can have an FOC date (see cutoverctl orders submit)", orNone(s.o.PortingState))
 	case old != nil && old.Version == f.Version && old.Due.Same(f.Due) && old.Until.Same(f.Until):

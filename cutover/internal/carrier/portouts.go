@@ -133,7 +133,7 @@ func (r *Reader) AnswersPortOuts() bool { return r.Kind == "telnyx" }
 // FindRejectionCodes returns the path of the rejection codes that are eligible for a port-out.
 func (r *Reader) FindRejectionCodes(id string) (string, error) {
 	if !r.AnswersPortOuts() || checkID(id) != nil {
-		return "", fmt.Errorf("%s does not accept an answer to request %.80q through its API", r.Carrier, id)
+		return "", fmt.Errorf("the %s API does not support answering port-out request %.80q", r.Carrier, id)
 	}
 	return "portouts/rejections/" + id, nil
 }

@@ -111,7 +111,7 @@ func (s *Service) newOrder(im *Import) error {
 	}
 	o.PortingState = orders.CommonState(s.cfg.Table, o.Numbers)
 	im.order.Value = orders.OrderData{Order: o}
-	const missing = "neither the number records nor %s provide the %s of this order; set it with %s"
+	const missing = "neither the number records nor %s specify this order's %s; set it with %s"
 	switch {
 	case o.LosingProvider == "":
 		return orders.Errorf(orders.Invalid, missing, im.port.Carrier, "losing_provider", "--losing")

@@ -96,7 +96,7 @@ func shareFacts(all []carrier.Answers, n routing.PublicNumber) {
 
 func conflicts(n routing.PublicNumber, record *routing.Number, open []orders.Order) (reasons []string) {
 	if record.RoutingAuthority == routing.SpeakOps && record.PortingState == routing.Settled {
-		reasons = append(reasons, "it is already served here")
+		reasons = append(reasons, "it is already in service on SpeakOps")
 	}
 	for i := range open {
 		if o := &open[i].Value.Order; !orders.Closed(o) && o.Numbers.Has(n) {

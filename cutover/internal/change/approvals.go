@@ -155,7 +155,7 @@ func (st *State) Void(a order.Approval) string {
 		used, what = st.OrderDoc.Value.RolledBack[st.ID()], "rollback"
 	}
 	if !used.IsZero() && !a.At.After(used) {
-		return fmt.Sprintf("it was used by the %s at %s, and each approval works only once", what, used.Format(time.RFC3339))
+		return fmt.Sprintf("it was used by the %s at %s; an approval can be used only once", what, used.Format(time.RFC3339))
 	}
 	a.Expires = st.Expires(a)
 	return a.Void(st.covered(a), st.Status.Now)
@@ -236,7 +236,7 @@ func (s *Service) SinceApproval(ctx context.Context, st *State, p *order.Proposa
 	case now.Numbers != old.Numbers:
 		differences = append(differences, "some of the numbers are different")
 	case differences == nil:
-		differences = []string{"the numbers, time and carriers are unchanged; the difference is in the documents, warnings, other plan settings or fleet state"}
+		differences = []string{"the documents, warnings, other plan settings or fleet state changed (the numbers, time and carriers did not)"}
 	}
 	return differences, old.By, nil
 }

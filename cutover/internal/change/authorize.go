@@ -143,7 +143,7 @@ func (st *State) Describe(p *order.Proposal) []string {
 			if until := st.rollbackDeadline(); !until.IsZero() {
 				limit = ", until " + until.Format(time.RFC3339) + " at the latest"
 			}
-			add("it has not flipped yet; if this is approved now, one operator can roll it back later%s", limit)
+			add("it has not flipped yet; approving now lets a single operator roll it back later%s", limit)
 		}
 	}
 	return lines
@@ -160,7 +160,7 @@ func Caveats(plan *order.Plan) (lines []string) {
 		add("it flips no later than the end of its window, %s", plan.WindowClose)
 	}
 	if auto := plan.Rollback.Auto; auto != nil {
-		add("within %s of the flip, it may roll back to %s automatically (at most once) if test calls fail on the new side and succeed on the old side", auto.Within, plan.Purpose.From())
+		add("for %s after the flip, it can automatically roll back to %s (once) if test calls fail on the new side but succeed on the old side", auto.Within, plan.Purpose.From())
 	}
 	var accepted []string
 	for _, a := range plan.Acknowledged {

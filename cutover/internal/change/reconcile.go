@@ -169,7 +169,7 @@ func (s *Service) drop(ctx context.Context, who string, id cutover.ID) {
 	status, err := s.cfg.Chain.Status(ctx)
 	if tl := status.Committed.Cutover(id); err == nil && tl != nil && len(tl.Turns) == 0 {
 		_, err := s.cfg.Fleet.Apply(ctx, runner.NewRevisionID(), who, runner.SettleEdit(id))
-		s.log.Failure("cannot drop cutover", err, "cutover", id)
+		s.log.Failure("cannot remove cutover from the schedule", err, "cutover", id)
 	}
 }
 

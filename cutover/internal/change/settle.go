@@ -229,7 +229,7 @@ func (w *Settler) advance(ctx context.Context, id string) (ready bool, err error
 	err = w.cfg.Writer.Holders(ctx, st.Order().Numbers, func(n routing.PublicNumber, holder routing.RoutingAuthority) {
 		if holder != st.Timeline().Final() {
 			if wrong++; first == "" {
-				first = fmt.Sprintf("%s is recorded as %s", n, holder)
+				first = fmt.Sprintf("the record of %s has routing_authority %s", n, holder)
 			}
 		}
 	})

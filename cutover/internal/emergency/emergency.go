@@ -160,7 +160,7 @@ func (s *Service) resolve(r *Request) (sw Switch, skipped map[routing.PublicNumb
 	case len(sw.Numbers) == 0:
 		return sw, nil, orders.Errorf(orders.Refused, "none of these numbers can be routed to %s: %s", r.To, describe(skipped))
 	case append(known[:len(known):len(known)], sw).size() > maxNumbers:
-		return sw, nil, orders.Errorf(orders.Refused, "this would exceed the limit of %d numbers in emergency switches within three days", maxNumbers)
+		return sw, nil, orders.Errorf(orders.Refused, "too many numbers: emergency switches are limited to %d numbers in any three-day period", maxNumbers)
 	}
 	return sw, skipped, nil
 }

@@ -73,7 +73,7 @@ func (r *rechecker) run(ctx context.Context, pass *docstore.Pass) error {
 		err = r.advance(ctx, pass, set)
 	}
 	if _, ok := errors.AsType[notAskedError](err); ok {
-		s.log.Failure("rechecks paused", err)
+		s.log.Failure("periodic portability lookups paused", err)
 		pass.At(s.now().Add(set.Poll))
 		return nil
 	}

@@ -102,7 +102,7 @@ func lookUpEntry(n routing.PublicNumber, confirm bool, ask askFunc) (entry, erro
 	}
 	second, err := ask(n, first.Source)
 	if err == nil && !first.sameNetwork(&second) {
-		err = errors.New("two consecutive answers disagree")
+		err = errors.New("two consecutive lookups returned different networks")
 	}
 	return entry{Number: n, Answer: first, Confirmed: true}, err
 }
@@ -146,7 +146,7 @@ func (s *survey) facts(o *order.Order, p *order.Plan, set *Settings) *order.Look
 			switch {
 			case !e.Confirmed || f.NoProof != "":
 			case gaining.serves(a):
-				f.NoProof = fmt.Sprintf("the numbers are already on the network of %s, and a move between its resellers changes neither LRN nor SPID", gaining.Name)
+				f.NoProof = fmt.Sprintf("the numbers are already on the network of %s, and a port between its resellers does not change the LRN or SPID", gaining.Name)
 			default:
 				f.NoProof = fmt.Sprintf("lookups.providers has no LRN or SPID for %s that can be matched against results from %s", gaining.Name, a.Source)
 			}

@@ -50,7 +50,7 @@ func (s *Service) serveRevisions(_ context.Context, have *revisionIDs) (revision
 func (s *Service) serveList(_ context.Context, id *cutover.ListID) ([]byte, error) {
 	list, ok := s.cfg.Edge.List(*id)
 	if !ok {
-		return nil, errors.New("it does not have that list of numbers")
+		return nil, errors.New("it does not have the requested number list")
 	}
 	return list.Encode(), nil
 }

@@ -124,9 +124,9 @@ func (e *Evidence) alertOnCalls(ctx context.Context, st *change.State, v *order.
 	advice := "ask the provider whether the port is done; if it is, flip now: cutoverctl flip " + id
 	switch {
 	case v.Counts:
-		return e.alert(ctx, st, "native_call", id, "calls to numbers in cutover "+id+" have begun to arrive natively (cutoverctl evidence "+id+"). The cutover flips automatically once calls have been seen from enough networks and to enough numbers to satisfy its plan. To flip earlier, "+advice)
+		return e.alert(ctx, st, "native_call", id, "calls to numbers in cutover "+id+" have started arriving without forwarding, which suggests that the port is active (see cutoverctl evidence "+id+"). The cutover flips automatically once the plan's evidence thresholds are met. To flip earlier, "+advice)
 	case v.Early:
-		return e.alert(ctx, st, "ported_early", id, "calls to numbers in cutover "+id+" are arriving natively from several networks ahead of schedule (cutoverctl evidence "+id+"): "+advice)
+		return e.alert(ctx, st, "ported_early", id, "calls to numbers in cutover "+id+" are arriving from several networks without forwarding, so the port may have activated early (see cutoverctl evidence "+id+"); "+advice)
 	}
 	return nil
 }

@@ -112,7 +112,7 @@ func (w *watched) forbids(r *AutoRollback, approvals []order.Approval, secondPer
 	}
 	switch {
 	case !approved:
-		return "the plan was edited after it was armed, so its rollback rule is not approved"
+		return "the plan was edited after it was armed, so its rollback.auto setting is not approved"
 	case r.State != "":
 		return "automatic rollback already ran at " + r.At.UTC().Format(time.RFC3339) + ", and runs only once per cutover"
 	case w.Status.Now.Sub(w.flip) > within.Duration():

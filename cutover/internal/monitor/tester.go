@@ -233,7 +233,7 @@ func (t *Tester) loadBaseline(ctx context.Context, r *testRun, w *watched) {
 		zone = time.UTC
 	}
 	calls, err := t.cfg.Past(ctx, w.Order().Numbers.Has, plan.Purpose.From(), baselineSpans(w.flip, plan.Watch.Length(), zone))
-	t.log.Failure("cannot read past calls", err)
+	t.log.Failure("cannot read call history from before the flip", err)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	r.report.Usual = calls

@@ -32,7 +32,7 @@ const (
 )
 
 // ErrWrongKey means that the other edge has none of this edge's site keys.
-var ErrWrongKey = errors.New("it rejected the site key; give all edges the same edge.token_keys")
+var ErrWrongKey = errors.New("it rejected this edge's token key; give all edges the same edge.token_keys")
 
 // Network sends and receives peer calls. It is safe for concurrent use once its methods are
 // registered.

@@ -108,7 +108,7 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	case portout.Lapsed:
 		return fmt.Sprintf("%s, and the deadline passed at %s. The numbers will port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
 	case portout.Proposed:
-		return fmt.Sprintf("%s, and %s wants to release them. A second person must confirm with cutoverctl orders release %s. Without an answer, they are released at %s", intro, r.Proposed.By.Name, id, r.Until)
+		return fmt.Sprintf("%s, and %s wants to release them. A second person must confirm with cutoverctl orders release %s. If no one answers, the numbers are released at %s", intro, r.Proposed.By.Name, id, r.Until)
 	}
-	return fmt.Sprintf("%s. Without an answer, they are released at %s. To answer: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
+	return fmt.Sprintf("%s. If no one answers, the numbers are released at %s. To answer: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
 }

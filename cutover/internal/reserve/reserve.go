@@ -49,7 +49,7 @@ func (r *Files) Fill() error {
 	for block := make([]byte, step); have < r.size; have += step {
 		_, _ = rand.Read(block) // zeros would take no space on a compressing file system
 		if _, err := f.WriteAt(block, have); err != nil {
-			return fmt.Errorf("only %d of the %d KiB reserved for cutover changes remain: %w", have>>10, r.size>>10, err)
+			return fmt.Errorf("cannot reserve disk space for cutover changes (have %d of %d KiB): %w", have>>10, r.size>>10, err)
 		}
 	}
 	return f.Sync()

@@ -201,7 +201,7 @@ func wellSince(v *Verdict, placed int) string {
 	case v.After.poor() == 0:
 		return fmt.Sprintf("none of the %d calls since the flip failed", calls)
 	}
-	return "calls fail no more often than before, " + compared(v)
+	return "the failure rate has not increased, at " + compared(v)
 }
 
 func failedTests(edges []Edge) (n int) {

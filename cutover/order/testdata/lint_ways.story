@@ -17,8 +17,8 @@ plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
 	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
 	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
-	warning no_rescue_route (legacy-main): The plan relies on a rescue that this route does not allow. Enable rescue on the route, or remove the rescue from the plan
-	warning no_rescue_route (speakops-main): The plan relies on a rescue that this route does not allow. Enable rescue on the route, or remove the rescue from the plan
+	warning no_rescue_route (legacy-main): The plan enables rescue (retrying failed calls on the other side), but this route does not allow it. Enable rescue on the route, or disable it in the plan
+	warning no_rescue_route (speakops-main): The plan enables rescue (retrying failed calls on the other side), but this route does not allow it. Enable rescue on the route, or disable it in the plan
 route legacy-main target=direct_sip rescue
 plan rescue={"early_disconnect":true}
 plan rollback={"when":"calls fail","by":"bo","within":"4h"}

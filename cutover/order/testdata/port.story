@@ -79,4 +79,4 @@ advanced {"to":"settled"} ->
 cutover_settled ->
 	porting_state=settled foc=v1
 	write ported -> settled
-	tell order.settled: order o-1: the number records now have the final routing_authority
+	tell order.settled: order o-1: the new routing_authority was saved to the number records

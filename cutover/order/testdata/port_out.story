@@ -27,4 +27,4 @@ cutover_flipped {"revision":"r1","at":"2026-03-13T17:00:00Z"} ->
 	tell cutover.flipped: cutover c-1 flipped at 2026-03-13T17:00:00Z: calls go to none (numbers: 3)
 cutover_settled ->
 	porting_state=ported_out foc=v1
-	tell order.settled: order o-1: the number records now have the final routing_authority
+	tell order.settled: order o-1: the new routing_authority was saved to the number records

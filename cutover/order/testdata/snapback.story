@@ -45,4 +45,4 @@ advanced {"to":"snapped_back"} ->
 	tell order.snapped_back: order o-1 is snapped_back
 cutover_settled ->
 	porting_state=snapped_back foc=v1
-	tell order.settled: order o-1: the number records now have the final routing_authority
+	tell order.settled: order o-1: the new routing_authority was saved to the number records

@@ -19,7 +19,7 @@ cutover_flipped {"revision":"r2","at":"2026-03-04T17:00:00Z"} ->
 	tell cutover.flipped: cutover c-1 flipped at 2026-03-04T17:00:00Z: calls go to legacy (numbers: 3)
 cutover_settled ->
 	porting_state=snapped_back foc=v1
-	tell order.settled: order o-1: the number records now have the final routing_authority
+	tell order.settled: order o-1: the new routing_authority was saved to the number records
 advanced {"to":"draft"} ->
 	porting_state=draft
 	write snapped_back -> draft

@@ -118,7 +118,7 @@ func (c *Client) orderStep(ctx context.Context, o carrier.Listed) Step {
 			s.Result = Warning
 		}
 	} else {
-		s.Summary = fmt.Sprintf("%s, read as %s; numbers: %d", p.Status, p.State, len(p.List()))
+		s.Summary = fmt.Sprintf("%s, interpreted as %s; numbers: %d", p.Status, p.State, len(p.List()))
 		if !p.Due.IsZero() {
 			s.Summary += "; FOC " + p.Due.String()
 		} else if p.State == carrier.Confirmed {

@@ -235,7 +235,7 @@ func (c *Client) pages(ctx context.Context, id, path string, read func(at string
 			return c.unread(body, err)
 		}
 	}
-	return fmt.Errorf("%s did not finish its response for %s after %d pages", c.account.Carrier, id, maxAnswers)
+	return fmt.Errorf("%s returned too many pages for %s (limit: %d)", c.account.Carrier, id, maxAnswers)
 }
 
 // patient asks again when the carrier wants a short pause.

@@ -111,7 +111,7 @@ func TestAnswersThatLeadAstray(t *testing.T) {
 				return
 			}
 			fmt.Fprint(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1}}`)
-		}, "did not finish its response"},
+		}, "returned too many pages"},
 		"too long":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat(" ", maxAnswer+1)) }, "more than 8 MiB"},
 		"not json":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<html>") }, "returned a web page; check that url"},
 		"forbidden": {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }, "check the credentials in carriers.accounts"},
