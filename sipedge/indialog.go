@@ -41,8 +41,8 @@ func (p *dialogRequest) fromTrunk() *trunk {
 
 // Why a request in a dialog finds none.
 var (
-	lost   = []byte("no Route header has a token from this edge: the peer ignores Record-Route, or the call did not pass through this edge")
-	sealed = []byte("the route token belongs to another dialog, or its key is not in edge.token_keys")
+	lost   = []byte("no Route header has a token from this edge; either the peer ignores Record-Route or the call did not pass through this edge")
+	sealed = []byte("the Route header's token belongs to another dialog or was issued with a key that is not in edge.token_keys")
 )
 
 // handle sends a request with a To tag to where its token leads. That works after a restart too, and

@@ -53,7 +53,7 @@ func (e *Edge) resolveSources(ctx context.Context, sources []namedSource, known 
 			slices.SortFunc(addrs, netip.Addr.Compare)
 			lists[i] = slices.Compact(addrs)
 			if before, seen := known[s.name]; len(addrs) == 0 && (!seen || len(before) > 0) {
-				e.log.Warn("trunk source has no address", slog.String(observe.KeyTrunk, string(s.claim.trunk.id)), slog.String("name", s.name), observe.Error(cmp.Or(err, locate.ErrNotFound)))
+				e.log.Warn("cannot resolve a trunk source", slog.String(observe.KeyTrunk, string(s.claim.trunk.id)), slog.String("name", s.name), observe.Error(cmp.Or(err, locate.ErrNotFound)))
 			}
 		})
 	}
@@ -138,7 +138,7 @@ func (e *Edge) replaceSources(old *topology, addrs sourceAddrs) {
 	e.topology.Store(next.topology)
 	for name, list := range addrs {
 		if !slices.Equal(list, old.resolved[name]) {
-			e.log.Info("trunk source has new addresses", "name", name, "addresses", fmt.Sprint(list))
+			e.log.Info("trunk source resolved to new addresses", "name", name, "addresses", fmt.Sprint(list))
 		}
 	}
 }

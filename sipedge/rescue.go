@@ -21,8 +21,8 @@ var rescueResults = []string{rescueTaken, rescueOverRate, rescueNotAsked, rescue
 // rescueWhy says what kept a call off the other side.
 var rescueWhy = map[string]string{
 	rescueOverRate: "the original route's rescue.cps limit was reached",
-	rescueNotAsked: "not every gateway on the original route could be tried",
-	rescueNobody:   "no gateway on that route has an address, or no test line is free",
+	rescueNotAsked: "some gateways on the original route could not be tried",
+	rescueNobody:   "the route has no gateway with a resolved address, or all test lines are busy",
 	rescueNoMedia:  "the media cannot be anchored",
 }
 

@@ -14,14 +14,14 @@ import (
 // sentences say for people what a reason for a refusal means, and where to look.
 var sentences = map[routing.Because]string{
 	routing.NotANumber:         "the dialed value is not a public number; check default_country and the called setting in the trunk's profile",
-	routing.NumberUnknown:      "the number has no record, and the number table is up to date",
+	routing.NumberUnknown:      "the number has no record (the number table is up to date)",
 	routing.TableStale:         "the number has no record, but the number table is stale; check that Redis is reachable",
 	routing.NoAuthority:        "the number's routing_authority is none",
 	routing.OverrideBlock:      "an override blocks the number",
-	routing.NoRoute:            "the side that holds the number has no route, or its route has no gateway",
-	routing.WrongRoute:         "the record's route belongs to the other side",
+	routing.NoRoute:            "the number's side (routing_authority) has no route, or the route has no gateway",
+	routing.WrongRoute:         "the route in the number record belongs to the other side",
 	routing.PSTNComesBack:      "the route dials the number over the PSTN, which would loop the call back to this edge",
-	routing.DestinationRefused: "the route does not allow the record's destination or its resolved address; see cutoverctl explain and destinations.allow",
+	routing.DestinationRefused: "the destination in the number record, or its resolved address, is not allowed on this route; see cutoverctl explain and destinations.allow",
 	routing.ClockTooWide:       "the number is about to flip, and this edge's clock error is too large to pick a side",
 
 	routing.RescueEarlyDisconnect: "the losing carrier may have disconnected the number before its flip; if the port completed early, run cutoverctl flip",
@@ -29,7 +29,7 @@ var sentences = map[routing.Because]string{
 
 	becauseNumberLimit:   "too many calls to this number (limits.per_number)",
 	becauseEmergency:     "an emergency number was dialed on a trunk; the edge never routes emergency calls",
-	becauseHeldFull:      "too many calls are held for clock uncertainty (clock.max_held)",
+	becauseHeldFull:      "too many calls are being held because of clock uncertainty (clock.max_held)",
 	becauseLoop:          "the Via headers show that the call has looped",
 	becauseOverload:      "the edge is overloaded: messages are queued too long, or too many calls are in setup (limits.overload)",
 	becauseCallerLimit:   "too many calls from this caller (limits.per_caller)",
@@ -50,7 +50,7 @@ var sentences = map[routing.Because]string{
 	"draining":           "the edge is shutting down",
 	"table_not_loaded":   "the numbers have not been loaded from Redis yet",
 	becauseReplaces:      "the call replaces or joins an existing call on this gateway",
-	becauseTestLine:      "a test line was called by name",
+	becauseTestLine:      "the caller dialed a test line by name",
 	becauseFault:         "",
 }
 

@@ -33,7 +33,7 @@ func ActivationsBy(d ActivationDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "activate-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/activate", Tag: "cutovers", Errors: []int{404, 409, 422, 503},
 			Summary: "Ask the carrier to activate the numbers of an armed cutover",
-			Text:    "Requires a cutover in on_evidence mode whose order was imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged."},
+			Text:    "Requires a cutover in on_evidence mode and an order imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged."},
 			func(ctx context.Context, in *changing[Activating]) (Activation, error) {
 				return d.Activate(ctx, Asker(ctx), in.Cutover, in.Body)
 			})

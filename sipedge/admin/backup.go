@@ -34,7 +34,7 @@ type RestoreOf struct {
 
 // RestorePlan is what a restore would do to the chain of the store as it is now.
 type RestorePlan struct {
-	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an interrupted restore of this backup continues."`
+	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a later version of it. resumed: an earlier restore of this backup was interrupted and is being resumed."`
 	Says  string `json:"says" doc:"A human-readable summary."`
 }
 
@@ -103,7 +103,7 @@ func BackupBy(b Backups) Resource {
 				out.Differ = some(out.Differ)
 				return out, err
 			})
-		handle(a, op("restore-chain", "chain", "Restore the revision chain if no edge still has it"),
+		handle(a, op("restore-chain", "chain", "Restore the revision chain if it has been lost on every edge"),
 			func(ctx context.Context, in *struct{ Body RestoreOf }) (RestorePlan, error) {
 				return b.RestoreChain(ctx, Asker(ctx), in.Body)
 			})

@@ -67,7 +67,7 @@ type BatchReport struct {
 // BatchResult is the outcome for one cutover.
 type BatchResult struct {
 	Cutover string `json:"cutover"`
-	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. unknown means that Redis did not confirm the change; get the cutover to check its state."`
+	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. A value of unknown means that Redis did not confirm the change; get the cutover to check its state."`
 	Done    string `json:"done,omitempty" doc:"The last step that succeeded." example:"armed"`
 	Detail  string `json:"detail,omitempty" doc:"The reason for the failure, or a warning."`
 }
@@ -117,7 +117,7 @@ func BatchesBy(d BatchDesk) Resource {
 				return d.RunBatch(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "plan-switch", Method: http.MethodPost, Path: "/v1/switches", Tag: "cutovers", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Plan a routing change that is not a port", Text: "To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error."},
+			Summary: "Plan a routing change without a port order", Text: "To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error."},
 			func(ctx context.Context, in *struct{ Body Switch }) (PlannedSwitch, error) {
 				s, err := d.PlanSwitch(ctx, Asker(ctx), in.Body)
 				s.Cutover.inZone()

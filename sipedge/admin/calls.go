@@ -27,7 +27,7 @@ type CallKeeper interface {
 type CallList struct {
 	Calls []ladder.Call `json:"calls" nullable:"false"`
 	More  int           `json:"more,omitempty" doc:"The number of additional matching calls."`
-	Kept  ladder.Stats  `json:"kept" doc:"Statistics on the calls that are stored in memory and those that were dropped."`
+	Kept  ladder.Stats  `json:"kept" doc:"Statistics on the in-memory call history, including evicted calls."`
 	Paging
 }
 

@@ -38,7 +38,7 @@ type PortOutReview struct {
 type PortOutField struct {
 	Field  string `json:"field" enum:"name,zip,account_number,pin,authorized_name,address,requested_foc,pon,lsr"`
 	Sent   string `json:"sent,omitempty" doc:"The value that the gaining carrier submitted. Always omitted for the PIN."`
-	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"The result of comparing name, zip, account_number or pin. not_checked means that the PIN on file changed after the request arrived."`
+	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"The result of comparing name, zip, account_number or pin. A value of not_checked means that the PIN on file changed after the request arrived."`
 }
 
 // CustomerPath names a customer.

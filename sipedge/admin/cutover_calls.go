@@ -23,7 +23,7 @@ type CutoverCalls struct {
 	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side, excluding routing exceptions such as rescues."`
 	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
 	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
-	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Omitted seconds are unchanged, and an empty notable field means that the list is unchanged."`
+	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Unchanged entries are omitted from the seconds field, and the notable field is empty if it has not changed."`
 }
 
 // SideCall is a call that a side got.
@@ -46,7 +46,7 @@ type CallSecond struct {
 	Busy     int       `json:"busy,omitempty" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int       `json:"failed,omitempty"`
 	Held     int       `json:"held,omitempty" doc:"Calls that were delayed by clock uncertainty or a DNS lookup before being routed."`
-	Rescued  int       `json:"rescued,omitempty" doc:"Calls that were sent to this side because the other side failed."`
+	Rescued  int       `json:"rescued,omitempty" doc:"Calls that failed over to this side from the other side."`
 	OneWay   int       `json:"one_way,omitempty" doc:"Calls with one-way audio. Detected only when the edge relays the media."`
 	Short    int       `json:"short,omitempty" doc:"Answered calls that ended within five seconds."`
 	Repeated int       `json:"repeated,omitempty" doc:"Failed, one-way and short calls that were repeat attempts from the same caller to the same number within ten minutes."`

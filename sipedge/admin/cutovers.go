@@ -39,7 +39,7 @@ type Cutover struct {
 	Pending   *Pending     `json:"pending,omitempty" doc:"The pending revision that includes this cutover."`
 	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first call that the new side answered, or the first failed call if none has been answered."`
 	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"When the current plan last passed a rehearsal."`
-	Untested  string       `json:"untested,omitempty" doc:"Which edges placed no test call in that rehearsal, and why."`
+	Untested  string       `json:"untested,omitempty" doc:"Which edges placed no test call in the last successful rehearsal, and why."`
 	E911Open  bool         `json:"e911_open,omitempty" doc:"The cutover is armed or flipped, and the E911 address of its numbers is not confirmed."`
 	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the new side during the monitoring period after the flip."`
 	Next      []Next       `json:"next,omitempty" doc:"Suggested next commands, with the most common first."`
@@ -57,12 +57,12 @@ type Next struct {
 type Watch struct {
 	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"Recent calls have failed, but too few to be conclusive. While this is set, the finding field never has the value works."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"Some recent calls failed, but too few to be conclusive. While this is true, finding is never set to works."`
 	Over     bool         `json:"over,omitempty" doc:"Monitoring has ended, so the finding may be out of date."`
 	Since    time.Time    `json:"since" doc:"When this finding was first reported."`
 	Judged   time.Time    `json:"judged" doc:"When the statistics were collected."`
 	Until    time.Time    `json:"until" doc:"When monitoring ends."`
-	Before   WatchedCalls `json:"before" doc:"Baseline customer calls on the old side, from the same weekday and hours in the previous four weeks. If there were fewer than 20, the two hours before the flip are also included."`
+	Before   WatchedCalls `json:"before" doc:"The baseline: customer calls on the old side during the same weekday and hours of the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."`
 	After    WatchedCalls `json:"after" doc:"Customer calls on the new side."`
 	Tests    []WatchTests `json:"tests,omitempty"`
 	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The state of the automatic rollback. Omitted if the plan does not set rollback.auto."`
@@ -155,7 +155,7 @@ type Proposal struct {
 	Steps    []StepOf `json:"steps" nullable:"false" doc:"The routing timeline after the change. Empty if the time is determined when the change is accepted."`
 	Earliest string   `json:"earliest,omitempty" doc:"How soon the change takes effect, such as 3s after it is accepted."`
 	Says     []string `json:"says" nullable:"false" doc:"A human-readable description of the changes."`
-	Approved string   `json:"approved_before_by,omitempty" doc:"The last approver, if the proposal has changed since that approval."`
+	Approved string   `json:"approved_before_by,omitempty" doc:"The previous approver. Set only if the proposal has changed since it was approved."`
 	Since    []string `json:"changed_since,omitempty" doc:"What has changed since the last approval."`
 	Hinders  []string `json:"hinders" nullable:"false" doc:"Problems that currently block the action, and how to fix them."`
 }

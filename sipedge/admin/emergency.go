@@ -25,15 +25,15 @@ type EmergencyTargets struct {
 type EmergencyRequest struct {
 	EmergencyTargets
 	To  string `json:"to" enum:"legacy,speakops"`
-	For string `json:"for" example:"1h" doc:"How long the switch lasts, up to 24h or cutover.override_max, whichever is shorter."`
+	For string `json:"for" example:"1h" doc:"How long the emergency switch lasts, up to 24h or cutover.override_max, whichever is shorter."`
 }
 
 // EmergencySwitch is an emergency switch.
 type EmergencySwitch struct {
 	ID       string    `json:"id"`
-	To       string    `json:"to" enum:"legacy,speakops,none" doc:"The side that calls are routed to. The value none ends earlier switches."`
+	To       string    `json:"to" enum:"legacy,speakops,none" doc:"The side that calls are routed to, or none to end earlier emergency switches."`
 	Cutovers []string  `json:"cutovers,omitempty"`
-	Count    int       `json:"count" doc:"How many numbers the switch applies to."`
+	Count    int       `json:"count" doc:"How many numbers the emergency switch applies to."`
 	Numbers  []string  `json:"numbers" nullable:"false" doc:"The affected numbers, limited to the first 1,000."`
 	From     time.Time `json:"from"`
 	Until    time.Time `json:"until"`
@@ -52,7 +52,7 @@ type EmergencyResult struct {
 type EmergencyEdge struct {
 	Edge    string `json:"edge" example:"edge-1"`
 	Reached bool   `json:"reached"`
-	Problem string `json:"problem,omitempty" doc:"Why the edge was not reached, or why the switch would be lost if the edge restarted."`
+	Problem string `json:"problem,omitempty" doc:"Why the edge was not reached, or why the emergency switch would not survive a restart of the edge."`
 }
 
 // EmergencyList is the emergency switches in effect on one edge.
@@ -70,7 +70,7 @@ func EmergenciesBy(e Emergencies) Resource {
 			func(page []EmergencySwitch, p Paging) EmergencyList { return EmergencyList{page, p} })
 		handle(a, Op{ID: "start-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency", Tag: "fleet", Errors: []int{404, 409, 422},
 			Summary: "Route numbers to one side immediately, without Redis",
-			Text:    "The edge applies the switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached."},
+			Text:    "The edge applies the emergency switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached."},
 			func(ctx context.Context, in *struct{ Body EmergencyRequest }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), in.Body)
 			})

@@ -18,7 +18,7 @@ type Explainer interface {
 type Question struct {
 	Number string    `json:"number" minLength:"1" maxLength:"64" doc:"The called number, in E.164 format or as dialed on the trunk." example:"+12025550143"`
 	At     time.Time `json:"at,omitzero" doc:"The time of the call. Default: now."`
-	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, the decision is the same, but the SIP response code comes from the generic profile."`
+	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, the generic profile determines the SIP response code; the routing decision is not affected."`
 	Caller string    `json:"caller,omitempty" maxLength:"64" doc:"The caller ID, used for loop detection."`
 	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"Simulate a test override from a trunk with trust.test_override."`
 	PSAP   bool      `json:"psap,omitempty" doc:"Simulate a PSAP callback from a trunk with trust.psap_callback."`

@@ -22,7 +22,7 @@ type Fleet interface {
 type FleetEdge struct {
 	Edge       string      `json:"edge" doc:"The edge's identity: its edge.id plus a random suffix." example:"edge-1~7k2m"`
 	Self       bool        `json:"self,omitempty" doc:"True for the edge that handled this request."`
-	Member     bool        `json:"member" doc:"Whether the edge is a member of the committed revision."`
+	Member     bool        `json:"member" doc:"Whether the committed revision lists the edge as a fleet member."`
 	Off        bool        `json:"off,omitempty" doc:"Whether the edge has been declared permanently offline."`
 	Ready      bool        `json:"ready"`
 	Because    string      `json:"because,omitempty" doc:"Why the edge is not ready."`
@@ -33,7 +33,7 @@ type FleetEdge struct {
 	ClockError float64     `json:"clock_error_seconds"`
 	TableAge   float64     `json:"table_age_seconds"`
 	Committed  uint64      `json:"committed" doc:"The number of the revision that the edge is using."`
-	Prepared   uint64      `json:"prepared,omitempty" doc:"The number of a revision that the edge has prepared but not yet seen committed or aborted."`
+	Prepared   uint64      `json:"prepared,omitempty" doc:"The number of the revision that the edge has prepared, while it waits to learn whether that revision was committed or aborted."`
 	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending revision."`
 	Dialogs    int         `json:"dialogs"`
 	Held       int         `json:"held"`
@@ -122,7 +122,7 @@ func FleetOf(f Fleet) Resource {
 			Summary: "Initialize the revision chain in a new Redis"},
 			func(ctx context.Context, in *struct{ Body Starting }) (Chain, error) {
 				if !in.Body.Confirm {
-					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true; initialize only a new deployment, because initializing Redis after data loss can make edges route differently")
+					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true; use this operation only for a new deployment, because initializing Redis after data loss can cause inconsistent routing across edges")
 				}
 				return f.InitChain(ctx, Asker(ctx), in.Body.Reason)
 			})

@@ -15,7 +15,7 @@ type Journal interface {
 
 // JournalEntry is one step.
 type JournalEntry struct {
-	ID       string         `json:"id" doc:"The generation and the sequence number within that generation." example:"3-17"`
+	ID       string         `json:"id" doc:"The entry ID: the generation of the Redis data, followed by a sequence number." example:"3-17"`
 	At       time.Time      `json:"at" doc:"The Redis time of the entry."`
 	Kind     string         `json:"kind" example:"committed"`
 	Who      string         `json:"who,omitempty"`

@@ -16,8 +16,8 @@ type Limit struct {
 	CPS             float64 `json:"cps,omitempty" doc:"The configured calls-per-second limit, across all edges if limits are shared. Omitted if unlimited."`
 	Concurrent      int     `json:"concurrent,omitempty" doc:"The configured concurrent call limit. Omitted if unlimited."`
 	Shared          bool    `json:"shared" doc:"Whether this edge is using a share of the fleet-wide limit, leased from Redis."`
-	ShareCPS        float64 `json:"share_cps,omitempty" doc:"The calls per second that this edge may currently admit."`
-	ShareConcurrent int     `json:"share_concurrent" doc:"The concurrent calls that this edge may currently admit, or 0 if there is no limit or no share."`
+	ShareCPS        float64 `json:"share_cps,omitempty" doc:"This edge's current calls-per-second allowance."`
+	ShareConcurrent int     `json:"share_concurrent" doc:"This edge's current concurrent call allowance, or 0 if there is no limit or the edge has no share of it."`
 	Up              int     `json:"up" doc:"Active calls that count toward the limit on this edge."`
 	Asked           uint64  `json:"asked" doc:"Call attempts since the edge started."`
 	OverRate        uint64  `json:"over_rate" doc:"Attempts rejected by the cps limit."`
@@ -89,7 +89,7 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources and those that recently attempted a call; their traffic is ignored"},
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List unknown sources whose traffic is dropped: the 100 busiest, plus any that recently attempted a call"},
 			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
 			func(x *Offender) string { return x.Source },
 			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })

@@ -23,7 +23,7 @@ type HistoryRestorer interface {
 type RecordChange struct {
 	At         time.Time     `json:"at"`
 	Revision   uint64        `json:"revision"`
-	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. unrecorded means that the change was made by an earlier release or its history entry has expired."`
+	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. A value of unrecorded means that the change was made by an earlier release or its history entry has expired."`
 	Who        string        `json:"who,omitempty" doc:"The token name, or user@host for changes made with sipedge numbers."`
 	Via        string        `json:"via,omitempty" doc:"How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."`
 	Source     string        `json:"source,omitempty" doc:"The file or cutover that the change came from."`

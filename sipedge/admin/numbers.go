@@ -49,7 +49,7 @@ type NumberRecord struct {
 	OverrideUntil          *time.Time `json:"override_until,omitempty"`
 	OverrideReason         string     `json:"override_reason,omitempty"`
 	OverrideAuthor         string     `json:"override_author,omitempty"`
-	Revision               uint64     `json:"revision" doc:"The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed."`
+	Revision               uint64     `json:"revision" doc:"The record's version: a Redis timestamp in microseconds. Send it in If-Match to update the record only if it has not changed."`
 }
 
 func recordOf(n *routing.Number) NumberRecord {

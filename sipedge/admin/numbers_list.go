@@ -79,7 +79,7 @@ func (in *numberListIn) wants() (func(*routing.Number) bool, error) {
 	prefix := ""
 	if err == nil && in.Prefix != "" {
 		if prefix, err = e164.ReadPart(in.Prefix); err != nil {
-			err = fmt.Errorf("prefix: %q is not a valid number prefix, such as +1202", in.Prefix)
+			err = fmt.Errorf("prefix: invalid number prefix %q; use the form +1202", in.Prefix)
 		}
 		prefix = "+" + strings.TrimPrefix(prefix, "+")
 	}

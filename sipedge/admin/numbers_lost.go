@@ -32,7 +32,7 @@ type LostRecord struct {
 // LostPage is some of what the store has lost.
 type LostPage struct {
 	Count   int          `json:"count" doc:"The total number of lost records."`
-	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"The lost records, sorted by number. If more than 100,000 are lost, this is an arbitrary subset."`
+	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"The lost records, sorted by number. If more than 100,000 records were lost, only an arbitrary subset is listed."`
 	Paging
 }
 

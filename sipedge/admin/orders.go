@@ -24,7 +24,7 @@ type OrderDesk interface {
 // Order is a port order as it stands.
 type Order struct {
 	Order              string           `json:"order" example:"o-1007"`
-	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"The order type. A switch is not a port and does not appear in order lists."`
+	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"The order type. An order of type switch is a routing change without a port and does not appear in order lists."`
 	NumberType         string           `json:"number_type"`
 	Count              int              `json:"count" doc:"How many numbers the order contains."`
 	Scope              string           `json:"scope" enum:"full,partial"`
@@ -97,7 +97,7 @@ type Planned struct {
 	Lint    Lint     `json:"lint"`
 	DryRun  bool     `json:"dry_run,omitempty"`
 
-	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"The result. reopened means that a canceled or settled cutover was planned again with no other changes."`
+	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"The result. A value of reopened means that a canceled or settled cutover was planned again with no other changes."`
 	NewRecords int    `json:"new_records,omitempty" doc:"How many number records were created."`
 }
 

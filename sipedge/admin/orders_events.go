@@ -28,7 +28,7 @@ var orderEvents = []any{eventAdvanced{}, eventAccountChecked{}, eventLOASigned{}
 type (
 	eventAdvanced struct {
 		Event string `json:"event" enum:"advanced" doc:"The order moved to another porting_state."`
-		To    string `json:"to" doc:"The new porting_state. States that result from an FOC, exception, cancellation or flip are set by their own events." example:"submitted"`
+		To    string `json:"to" doc:"The new porting_state. For states that result from an FOC, exception, cancellation or flip, use the corresponding event instead." example:"submitted"`
 	}
 	eventAccountChecked struct {
 		Event  string `json:"event" enum:"account_checked" doc:"The losing provider validated the name, address, account number and PIN against the CSR."`

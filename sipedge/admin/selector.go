@@ -18,7 +18,7 @@ type Selector struct {
 // Check returns an error if Due is not valid.
 func (s Selector) Check() error {
 	if _, err := time.Parse(time.DateOnly, s.day(time.Time{})); s.Due != "" && err != nil {
-		return fmt.Errorf("due: %.40q is not today, tomorrow or a date such as 2026-03-03", s.Due)
+		return fmt.Errorf("due: invalid date %.40q; use today, tomorrow or a date such as 2026-03-03", s.Due)
 	}
 	return nil
 }

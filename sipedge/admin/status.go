@@ -16,7 +16,7 @@ type Status struct {
 	Listeners []Listener `json:"listeners" nullable:"false"`
 
 	InFlight int `json:"in_flight" doc:"INVITEs that are waiting for a final response."`
-	Held     int `json:"held" doc:"INVITEs in progress that are held because of clock uncertainty."`
+	Held     int `json:"held" doc:"INVITEs that are being held because of clock uncertainty."`
 	Dialogs  int `json:"dialogs"`
 
 	Calls []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`

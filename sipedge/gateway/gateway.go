@@ -103,7 +103,7 @@ func (g *Gateway) setup() (q locate.Query, err error) {
 		return q, errors.New("missing gateway ID or route ID")
 	}
 	if g.NoIPv4 && g.NoIPv6 {
-		return q, errors.New("its listener supports neither IPv4 nor IPv6")
+		return q, errors.New("the gateway's listener supports neither IPv4 nor IPv6")
 	}
 	if g.Probe.Every != 0 && g.Probe.Every < 100*time.Millisecond {
 		return q, fmt.Errorf("probe interval %v is too short; use at least 100ms, or 0 to disable probes", g.Probe.Every)
@@ -137,13 +137,13 @@ func (c ClientTLS) target(host string) (*transport.TLSTarget, error) {
 	if c.CA != "" {
 		conf.RootCAs = x509.NewCertPool()
 		if !conf.RootCAs.AppendCertsFromPEM([]byte(c.CA)) {
-			return nil, errors.New("tls ca contains no PEM certificate")
+			return nil, errors.New("tls.ca contains no PEM certificate")
 		}
 	}
 	if c.Cert != "" || c.Key != "" {
 		pair, err := tls.X509KeyPair([]byte(c.Cert), []byte(c.Key))
 		if err != nil {
-			return nil, fmt.Errorf("tls cert and key: %w", err)
+			return nil, fmt.Errorf("cannot load the TLS certificate and key: %w", err)
 		}
 		conf.Certificates = []tls.Certificate{pair}
 	}

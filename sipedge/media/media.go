@@ -134,7 +134,7 @@ func Open(o Options) (*Relay, error) {
 	r := &Relay{o: o, epoch: time.Now(), sessions: map[*Session]struct{}{}, done: make(chan struct{})}
 	r.pool = newPool(o.First, o.Last, o.Rest)
 	if r.pool.size() == 0 {
-		return nil, fmt.Errorf("media: no even/odd port pair in %d-%d", o.First, o.Last)
+		return nil, fmt.Errorf("media: port range %d-%d contains no even/odd pair for RTP and RTCP", o.First, o.Last)
 	}
 	var err error
 	if r.wires, err = newWires(r); err != nil {

@@ -122,7 +122,7 @@ func fillSlots() (t [256]Kind) {
 		n := names[k]
 		s := slot(len(n), n[0], n[len(n)-1])
 		if t[s] != Other {
-			panic("message: " + n + " and " + names[t[s]] + " share a slot, choose other factors")
+			panic("message: header names " + n + " and " + names[t[s]] + " hash to the same slot; change slotLen, slotFirst or slotLast")
 		}
 		t[s] = k
 	}

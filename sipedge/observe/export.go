@@ -161,7 +161,7 @@ func (r *registrar) tables(m *Metrics) {
 	r.table(nameAttempts, "Gateway attempts, by gateway and result.", m.attempts, KeyGateway, labelResult)
 	// Shown at zero too: an alarm on growth needs the series before the first one.
 	r.wholeTable(nameOneWay, "Anchored calls with one-way audio, by trunk and silent party.", m.oneWay, KeyTrunk, labelNotHeard)
-	r.wholeTable(nameRescues, "Failed calls that were eligible for rescue to the other side, by exception and result.", m.rescues, KeyBecause, labelResult)
+	r.wholeTable(nameRescues, "Failed calls that were eligible for failover to the other side, by reason and result.", m.rescues, KeyBecause, labelResult)
 	r.table(nameStreams, "Completed audio streams, counted per direction, by trunk and quality.", m.sound, KeyTrunk, labelSound)
 	r.table(nameHeard, "Packets in completed audio streams, by trunk and result.", m.heard, KeyTrunk, labelResult)
 	// Panics are shown at zero too: an alarm on their rate needs the series to
@@ -221,7 +221,7 @@ func (r *registrar) sources(from Sources) {
 		})
 	}
 	if from.TestCalls != nil {
-		r.labelled(nameTestCalls, "Test calls placed by an edge and received here through a carrier, by result. Also included in the other call metrics.", labelResult, from.TestCalls)
+		r.labelled(nameTestCalls, "Test calls that this edge received from the fleet through a carrier, by result. Also included in the other call metrics.", labelResult, from.TestCalls)
 	}
 	if from.CertExpiry != nil {
 		_, err := r.meter.Float64ObservableGauge(nameCertExpiry, metric.WithDescription("Time until a listener's certificate expires."), metric.WithUnit("s"),
@@ -253,7 +253,7 @@ func (r *registrar) sources(from Sources) {
 	}
 	r.seconds(nameNextStep, "Time until the next scheduled flip; +Inf if no cutover is armed.", from.NextStep)
 	r.seconds(nameTableAge, "Time since the number table was last confirmed against Redis.", from.TableAge)
-	r.seconds(nameClockError, "Uncertainty of this edge's estimate of Redis time, as half the interval width.", from.ClockError)
+	r.seconds(nameClockError, "Maximum error, in either direction, of this edge's estimate of Redis time.", from.ClockError)
 }
 
 func (r *registrar) media(from Sources) {

@@ -206,7 +206,7 @@ func (j *Journal) Close(ctx context.Context) error {
 		return fmt.Errorf("records: close dialog journal: the disk is not responding: %w", err)
 	}
 	if s := j.Stats(); s.Failing {
-		return fmt.Errorf("records: close dialog journal: entries not written: %s", s.Error)
+		return fmt.Errorf("records: close dialog journal: some entries could not be written: %s", s.Error)
 	}
 	return nil
 }

@@ -174,7 +174,7 @@ func (l *Log) Close(ctx context.Context) error {
 		return fmt.Errorf("records: close %s: the disk is not responding: %w", l.o.Name, err)
 	}
 	if s := l.Stats(); s.Failing {
-		return fmt.Errorf("records: close %s: lines not written: %s", l.o.Name, s.Error)
+		return fmt.Errorf("records: close %s: some lines could not be written: %s", l.o.Name, s.Error)
 	}
 	return nil
 }

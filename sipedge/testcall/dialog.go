@@ -79,7 +79,7 @@ func (p *phone) await(ctx context.Context, tx sip.ClientTransaction, ring <-chan
 		case <-p.lost:
 			return nil, fmt.Errorf("%w: %s closed the connection", ErrUnreachable, p.edge)
 		case <-tx.Done():
-			return nil, fmt.Errorf("%w: no SIP response over %s from %s; check that the edge is listening and has this host as a trunk source", ErrUnreachable, p.Transport, p.edge)
+			return nil, fmt.Errorf("%w: no SIP response over %s from %s; check that the edge is listening and that this host is in a trunk's sources", ErrUnreachable, p.Transport, p.edge)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func (s *Sound) defaults() error {
 		}
 	}
 	if len(s.DTMF) > maxDigits {
-		return fmt.Errorf("testcall: more than %d digits", maxDigits)
+		return fmt.Errorf("testcall: too many DTMF digits; the limit is %d", maxDigits)
 	}
 	return nil
 }

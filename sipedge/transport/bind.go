@@ -13,7 +13,7 @@ import (
 func (l *Layer) bind(ctx context.Context, i int) (port, error) {
 	p := port{Listener: l.o.Listeners[i], bound: l.o.Listeners[i].Address}
 	if !p.Address.Addr().IsValid() {
-		return p, errors.New("no address; use a literal such as 0.0.0.0:5060")
+		return p, errors.New("no address; use an IP address and port, such as 0.0.0.0:5060")
 	}
 	network := l.network(p.Listener)
 	if p.Proto == UDP {

@@ -49,7 +49,7 @@ func Open(ctx context.Context, o Options, sink Sink) (*Layer, error) {
 	l.conns.init()
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	if len(o.Listeners) > 256 {
-		return nil, fmt.Errorf("transport: %d listeners; the limit is 256", len(o.Listeners))
+		return nil, fmt.Errorf("transport: too many listeners (%d); the limit is 256", len(o.Listeners))
 	}
 	for i := range o.Listeners {
 		p, err := l.bind(ctx, i)

@@ -33,7 +33,7 @@ func (l *Layer) admitProxied(i uint8, nc net.Conn, balancer netip.AddrPort) {
 		case err != nil:
 			nc.Close()
 			if errors.Is(err, errProxyHeader) && l.badProxyHeaders.Add(1)%1000 == 1 { // every connection may have one
-				l.o.Logf(int(slog.LevelWarn), "load balancer sent no valid PROXY protocol header", "listener", l.ports[i].Name, "peer", balancer.String(), "error", err)
+				l.o.Logf(int(slog.LevelWarn), "missing or invalid PROXY protocol header from the load balancer", "listener", l.ports[i].Name, "peer", balancer.String(), "error", err)
 			}
 		case client.IsValid():
 			l.admit(i, nc, client)

@@ -97,7 +97,7 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 		}
 	case "asked":
 		r.Text = "requested " + map[string]string{"rollback": "a rollback", "flip": "an immediate flip", "move": "a new flip time", "cancel": "cancellation", "arm": "arming",
-			"hold": "a hold", "resume": "that the flip resume"}[d.Action]
+			"hold": "a hold", "resume": "that the hold be released"}[d.Action]
 	}
 	if d.Reason != "" {
 		r.Text += ": " + d.Reason

@@ -77,7 +77,7 @@ func (m *machine) servers() ([]string, error) {
 // standard library reads the file, and is kept from asking anyone.
 func hostsFile(ctx context.Context, name string) ([]netip.Addr, error) {
 	r := net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
-		return nil, errors.New("hosts file only")
+		return nil, errors.New("DNS is disabled for hosts file lookups")
 	}}
 	ips, err := r.LookupNetIP(ctx, "ip", name)
 	if err != nil {

@@ -27,7 +27,7 @@ const (
 var (
 	ErrTooLarge     = errors.New("SDP exceeds 16 kB, 256 lines or 64 media sections")
 	ErrNotSDP       = errors.New("body of type application/sdp does not begin with v=")
-	ErrBadMedia     = errors.New("SDP has an m-line without media, port and protocol")
+	ErrBadMedia     = errors.New("SDP has an m-line that is missing its media type, port or protocol")
 	ErrNoConnection = errors.New("SDP has media without a connection address")
 )
 

@@ -15,7 +15,7 @@ import (
 
 // ErrForged is every way a token can be wrong: not ours, changed, cut, moved to
 // another dialog, or sealed under a key that is gone. Which one is nobody's business.
-var ErrForged = errors.New("token: not sealed by this site for this dialog")
+var ErrForged = errors.New("token: invalid, or not issued by this fleet for this dialog")
 
 // Ring holds the keys of a site: the first seals, all open. It is immutable and
 // safe for concurrent use.
@@ -37,7 +37,7 @@ type key struct {
 // all zero is no key.
 func NewRing(keys ...[32]byte) (*Ring, error) {
 	if len(keys) == 0 {
-		return nil, errors.New("token: a ring needs at least one key")
+		return nil, errors.New("token: at least one token key is required")
 	}
 	r := &Ring{keys: make([]key, len(keys))}
 	r.pool.New = func() any {
@@ -45,7 +45,7 @@ func NewRing(keys ...[32]byte) (*Ring, error) {
 	}
 	for i, k := range keys {
 		if k == ([32]byte{}) {
-			return nil, fmt.Errorf("token: key %d is all zero", i+1)
+			return nil, fmt.Errorf("token: key %d is all zeros", i+1)
 		}
 		for j := range i {
 			if keys[j] == k {

@@ -81,7 +81,7 @@ func compileCondition(t reflect.Type, text string) (predicate, error) {
 		path, t = append(path, field.Index), elem(field.Type)
 	}
 	if t.Kind() == reflect.Struct && t != timeType {
-		return nil, fmt.Errorf("%s is an object; add a dot and one of its fields: %s", name, fieldNames(t))
+		return nil, fmt.Errorf("%s is an object; specify one of its fields with dot notation: %s", name, fieldNames(t))
 	}
 	var test predicate
 	var err error
@@ -117,7 +117,7 @@ func compileComparison(t reflect.Type, op, value string) (predicate, error) {
 	if t == timeType {
 		bound, err := time.Parse(time.RFC3339Nano, value)
 		if err != nil {
-			return nil, fmt.Errorf("%.40q is not a time such as 2026-03-04T16:00:00Z", value)
+			return nil, fmt.Errorf("invalid time %.40q; use the form 2026-03-04T16:00:00Z", value)
 		}
 		return func(v reflect.Value) bool {
 			return v.IsValid() && !v.IsZero() && v.Interface().(time.Time).Compare(bound) == sign
