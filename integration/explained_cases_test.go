@@ -180,13 +180,13 @@ func (s *stage) cancel(number, after string, atMost time.Duration) {
 // numbersGoneWrong are refusals by the table.
 func numbersGoneWrong(add adder) {
 	call := func(number string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", number) } }
-	add("a number that is not in the table", call("+12025599999"), "the number has no record, and the number table is up to date", of("+12025599999")...)
+	add("a number that is not in the table", call("+12025599999"), "the number has no record (the number table is up to date)", of("+12025599999")...)
 	add("a number that nobody carries", call(numberOf("nobody")), "the number's routing_authority is none", of(numberOf("nobody"))...)
 	add("a number that is blocked", func(s *stage) {
 		time.Sleep(4 * time.Second) // every edge must know of it first
 		s.call("127.0.0.1", numberOf("blocked"))
 	}, "an override blocks the number", of(numberOf("blocked"))...)
-	add("a record with a route of the other side", call(numberOf("wrong_route")), "the record's route belongs to the other side", of(numberOf("wrong_route"))...)
+	add("a record with a route of the other side", call(numberOf("wrong_route")), "the route in the number record belongs to the other side", of(numberOf("wrong_route"))...)
 	add("an emergency number", call("911"), "an emergency number was dialed", "calls", "--because", "emergency_number")
 	for i, dialled := range []string{"alice", "12", "*98", "+", "++12025550143", "12025550143x", "+1202555014312345678"} {
 		from := fmt.Sprintf("127.0.1.%d", i+1)
@@ -305,7 +305,7 @@ func insideDialogs(add adder) {
 		token := strings.Repeat("A1b2C3d4", 12)
 		s.raw("127.0.5.9", strings.NewReplacer("INVITE", "BYE", "To: <sip:b@127.0.0.1>", "To: <sip:b@127.0.0.1>;tag=2", "{number}", numberOf("half"),
 			"Contact:", fmt.Sprintf("Route: <sip:%s@127.0.0.1:%d;lr>\nContact:", token, s.l.Port("5060"))).Replace(plainInvite))
-	}, "its key is not in edge.token_keys", "calls", "--state", "refused", "--code", "481")
+	}, "a key that is not in edge.token_keys", "calls", "--state", "refused", "--code", "481")
 	for i, method := range []string{"REGISTER", "SUBSCRIBE", "PUBLISH", "MESSAGE"} {
 		from := fmt.Sprintf("127.0.6.%d", i+1)
 		text := strings.NewReplacer("INVITE", method, "{number}", numberOf("half")).Replace(plainInvite)

@@ -278,7 +278,7 @@ components:
             - armed
           type: string
         status:
-          description: The result. unknown means that Redis did not confirm the change; get the cutover to check its state.
+          description: The result. A value of unknown means that Redis did not confirm the change; get the cutover to check its state.
           enum:
             - ok
             - failed
@@ -435,7 +435,7 @@ components:
           type: array
         kept:
           $ref: "#/components/schemas/Stats"
-          description: Statistics on the calls that are stored in memory and those that were dropped.
+          description: Statistics on the in-memory call history, including evicted calls.
         more:
           description: The number of additional matching calls.
           format: int64
@@ -486,7 +486,7 @@ components:
           format: int64
           type: integer
         rescued:
-          description: Calls that were sent to this side because the other side failed.
+          description: Calls that failed over to this side from the other side.
           format: int64
           type: integer
         routing_authority:
@@ -916,7 +916,7 @@ components:
             $ref: "#/components/schemas/StepOf"
           type: array
         untested:
-          description: Which edges placed no test call in that rehearsal, and why.
+          description: Which edges placed no test call in the last successful rehearsal, and why.
           type: string
         watch:
           $ref: "#/components/schemas/Watch"
@@ -953,7 +953,7 @@ components:
           description: Why call data from other edges is currently unavailable.
           type: string
         changes:
-          description: True if the response contains only changes. Omitted seconds are unchanged, and an empty notable field means that the list is unchanged.
+          description: True if the response contains only changes. Unchanged entries are omitted from the seconds field, and the notable field is empty if it has not changed.
           type: boolean
         cursor:
           description: Pass this value in the next request to receive only changes.
@@ -1123,7 +1123,7 @@ components:
             - edge-1
           type: string
         problem:
-          description: Why the edge was not reached, or why the switch would be lost if the edge restarted.
+          description: Why the edge was not reached, or why the emergency switch would not survive a restart of the edge.
           type: string
         reached:
           type: boolean
@@ -1160,7 +1160,7 @@ components:
             - array
             - "null"
         for:
-          description: How long the switch lasts, up to 24h or cutover.override_max, whichever is shorter.
+          description: How long the emergency switch lasts, up to 24h or cutover.override_max, whichever is shorter.
           examples:
             - 1h
           type: string
@@ -1216,7 +1216,7 @@ components:
         by:
           type: string
         count:
-          description: How many numbers the switch applies to.
+          description: How many numbers the emergency switch applies to.
           format: int64
           type: integer
         cutovers:
@@ -1238,7 +1238,7 @@ components:
         reason:
           type: string
         to:
-          description: The side that calls are routed to. The value none ends earlier switches.
+          description: The side that calls are routed to, or none to end earlier emergency switches.
           enum:
             - legacy
             - speakops
@@ -1357,7 +1357,7 @@ components:
             - advanced
           type: string
         to:
-          description: The new porting_state. States that result from an FOC, exception, cancellation or flip are set by their own events.
+          description: The new porting_state. For states that result from an FOC, exception, cancellation or flip, use the corresponding event instead.
           examples:
             - submitted
           type: string
@@ -1858,13 +1858,13 @@ components:
           format: double
           type: number
         member:
-          description: Whether the edge is a member of the committed revision.
+          description: Whether the committed revision lists the edge as a fleet member.
           type: boolean
         "off":
           description: Whether the edge has been declared permanently offline.
           type: boolean
         prepared:
-          description: The number of a revision that the edge has prepared but not yet seen committed or aborted.
+          description: The number of the revision that the edge has prepared, while it waits to learn whether that revision was committed or aborted.
           format: int64
           minimum: 0
           type: integer
@@ -2013,7 +2013,7 @@ components:
         hash:
           type: string
         id:
-          description: The generation and the sequence number within that generation.
+          description: "The entry ID: the generation of the Redis data, followed by a sequence number."
           examples:
             - 3-17
           type: string
@@ -2205,11 +2205,11 @@ components:
           minimum: 0
           type: integer
         share_concurrent:
-          description: The concurrent calls that this edge may currently admit, or 0 if there is no limit or no share.
+          description: This edge's current concurrent call allowance, or 0 if there is no limit or the edge has no share of it.
           format: int64
           type: integer
         share_cps:
-          description: The calls per second that this edge may currently admit.
+          description: This edge's current calls-per-second allowance.
           format: double
           type: number
         shared:
@@ -2437,7 +2437,7 @@ components:
           description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         numbers:
-          description: The lost records, sorted by number. If more than 100,000 are lost, this is an arbitrary subset.
+          description: The lost records, sorted by number. If more than 100,000 records were lost, only an arbitrary subset is listed.
           items:
             $ref: "#/components/schemas/LostRecord"
           type: array
@@ -2499,7 +2499,7 @@ components:
             - "+12025550143"
           type: string
         revision:
-          description: The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed.
+          description: "The record's version: a Redis timestamp in microseconds. Send it in If-Match to update the record only if it has not changed."
           format: int64
           minimum: 0
           type: integer
@@ -2663,14 +2663,14 @@ components:
             $ref: "#/components/schemas/CallByTheWay"
           type: array
         network:
-          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. After an edge has seen a few hundred networks, any further networks are reported as other.
+          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. Each edge tracks a few hundred networks and groups the rest under the name other.
           examples:
             - example.net
           type: string
         trunk:
           type: string
         way:
-          description: "How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may never have left the provider that delivered it."
+          description: "How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may have originated within the network of the provider that delivered it."
           enum:
             - old_provider
             - forwarded
@@ -2938,7 +2938,7 @@ components:
             - "+12025550143"
           type: string
         revision:
-          description: The record's version, in microseconds of Redis time. Send it in If-Match to update the record only if it has not changed.
+          description: "The record's version: a Redis timestamp in microseconds. Send it in If-Match to update the record only if it has not changed."
           format: int64
           minimum: 0
           type: integer
@@ -3151,7 +3151,7 @@ components:
         gaining_provider:
           type: string
         kind:
-          description: The order type. A switch is not a port and does not appear in order lists.
+          description: The order type. An order of type switch is a routing change without a port and does not appear in order lists.
           enum:
             - port_in
             - port_out
@@ -3437,7 +3437,7 @@ components:
         order:
           $ref: "#/components/schemas/Order"
         result:
-          description: The result. reopened means that a canceled or settled cutover was planned again with no other changes.
+          description: The result. A value of reopened means that a canceled or settled cutover was planned again with no other changes.
           enum:
             - created
             - updated
@@ -3541,7 +3541,7 @@ components:
             - lsr
           type: string
         result:
-          description: The result of comparing name, zip, account_number or pin. not_checked means that the PIN on file changed after the request arrived.
+          description: The result of comparing name, zip, account_number or pin. A value of not_checked means that the PIN on file changed after the request arrived.
           enum:
             - match
             - mismatch
@@ -3712,7 +3712,7 @@ components:
         action:
           type: string
         approved_before_by:
-          description: The last approver, if the proposal has changed since that approval.
+          description: The previous approver. Set only if the proposal has changed since it was approved.
           type: string
         arms:
           description: Whether the action also arms the cutover.
@@ -3840,7 +3840,7 @@ components:
         action:
           type: string
         approved_before_by:
-          description: The last approver, if the proposal has changed since that approval.
+          description: The previous approver. Set only if the proposal has changed since it was approved.
           type: string
         changed_since:
           description: What has changed since the last approval.
@@ -3930,7 +3930,7 @@ components:
           description: Simulate a PSAP callback from a trunk with trust.psap_callback.
           type: boolean
         trunk:
-          description: The inbound trunk. If omitted, the decision is the same, but the SIP response code comes from the generic profile.
+          description: The inbound trunk. If omitted, the generic profile determines the SIP response code; the routing decision is not affected.
           maxLength: 128
           type: string
       required:
@@ -4027,7 +4027,7 @@ components:
             $ref: "#/components/schemas/FieldChange"
           type: array
         outcome:
-          description: The type of change. unrecorded means that the change was made by an earlier release or its history entry has expired.
+          description: The type of change. A value of unrecorded means that the change was made by an earlier release or its history entry has expired.
           enum:
             - created
             - updated
@@ -4235,7 +4235,7 @@ components:
       additionalProperties: false
       properties:
         chain:
-          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a continuation of it. resumed: an interrupted restore of this backup continues."
+          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a later version of it. resumed: an earlier restore of this backup was interrupted and is being resumed."
           enum:
             - restored
             - replaced
@@ -4629,7 +4629,7 @@ components:
             - edge-1
           type: string
         held:
-          description: INVITEs in progress that are held because of clock uncertainty.
+          description: INVITEs that are being held because of clock uncertainty.
           format: int64
           type: integer
         in_flight:
@@ -4951,7 +4951,7 @@ components:
           type: string
         before:
           $ref: "#/components/schemas/WatchedCalls"
-          description: Baseline customer calls on the old side, from the same weekday and hours in the previous four weeks. If there were fewer than 20, the two hours before the flip are also included.
+          description: "The baseline: customer calls on the old side during the same weekday and hours of the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."
         finding:
           description: "The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."
           enum:
@@ -4990,7 +4990,7 @@ components:
             - array
             - "null"
         unsure:
-          description: Recent calls have failed, but too few to be conclusive. While this is set, the finding field never has the value works.
+          description: Some recent calls failed, but too few to be conclusive. While this is true, finding is never set to works.
           type: boolean
         until:
           description: When monitoring ends.
@@ -6535,7 +6535,7 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/activate:
     post:
-      description: Requires a cutover in on_evidence mode whose order was imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged.
+      description: Requires a cutover in on_evidence mode and an order imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged.
       operationId: activate-cutover
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -8195,7 +8195,7 @@ paths:
       tags:
         - fleet
     post:
-      description: The edge applies the switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached.
+      description: The edge applies the emergency switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached.
       operationId: start-emergency-switch
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -10304,7 +10304,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: List the 100 busiest unknown sources and those that recently attempted a call; their traffic is ignored
+      summary: "List unknown sources whose traffic is dropped: the 100 busiest, plus any that recently attempted a call"
       tags:
         - limits
   /v1/orders:
@@ -11799,7 +11799,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore the revision chain if no edge still has it
+      summary: Restore the revision chain if it has been lost on every edge
       tags:
         - backup
   /v1/restore/documents:
@@ -12259,7 +12259,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Plan a routing change that is not a port
+      summary: Plan a routing change without a port order
       tags:
         - cutovers
   /v1/trunks:
