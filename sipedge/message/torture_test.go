@@ -3,10 +3,10 @@ package message
 import (
 	"bytes"
 	"errors"
-	"os"
-	"path/filepath"
-	"strings"
+	"maps"
 	"testing"
+
+	corpus "github.com/speakops/sipedge/integration/torture"
 )
 
 // silence is a Fault that is never answered; served is no Fault.
@@ -38,26 +38,21 @@ var judgements = map[string]int{
 	// 3.4, backward compatibility.
 	"inv2543": served,
 	// RFC 5118 4.1 to 4.10.
-	"rfc5118-ipv6-good": served, "rfc5118-ipv6-bad": 400, "rfc5118-port-ambiguous": served,
-	"rfc5118-port-unambiguous": served, "rfc5118-via-received-param-with-delim": served,
-	"rfc5118-via-received-param-no-delim": served, "rfc5118-ipv6-in-sdp": served,
-	"rfc5118-mult-ip-in-sdp": served, "rfc5118-mult-ip-in-header": served,
-	"rfc5118-ipv4-mapped-ipv6": served, "rfc5118-ipv6-bug-abnf-3-colons": served,
+	"ipv6-uri": served, "ipv6-uri-without-brackets": 400, "ipv6-port-inside-brackets": served, "ipv6-port": served,
+	"ipv6-received-in-brackets": served, "ipv6-received": served, "ipv6-sdp": served, "ipv6-mixed-sdp": served,
+	"ipv6-mixed-vias": served, "ipv6-mapped": served, "ipv6-three-colons": served,
 }
 
 func torture(t testing.TB) map[string][]byte {
 	t.Helper()
-	files, err := filepath.Glob("testdata/torture/*.dat")
+	messages, err := corpus.Messages()
 	if err != nil {
 		t.Fatal(err)
 	}
+	maps.Copy(messages, corpus.IPv6)
 	all := make(map[string][]byte)
-	for _, f := range files {
-		b, err := os.ReadFile(f)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all[strings.TrimSuffix(filepath.Base(f), ".dat")] = b
+	for name, text := range messages {
+		all[name] = []byte(text)
 	}
 	return all
 }

@@ -1,9 +1,10 @@
 package gate
 
 import (
-	"os"
-	"path/filepath"
+	"maps"
 	"testing"
+
+	"github.com/speakops/sipedge/integration/torture"
 )
 
 // The messages of RFC 4475: what is valid passes, and of what is not, the gate
@@ -14,17 +15,13 @@ func TestTorture(t *testing.T) {
 		"lwsstart": BadStartLine, "mcl01": BadLength, "mismatch01": CSeqMethod, "mismatch02": CSeqMethod,
 		"multi01": Duplicate, "ncl": BadLength, "scalar02": BadCSeq, "scalarlg": BadCSeq, "test": NotSIP, "trws": BadStartLine,
 	}
-	files, _ := filepath.Glob("../../message/testdata/torture/*.dat")
-	if len(files) < 49 {
-		t.Fatalf("%d messages found", len(files))
+	messages, err := torture.Messages()
+	if err != nil || len(messages) < 49 {
+		t.Fatalf("%d messages found: %v", len(messages), err)
 	}
-	for _, f := range files {
-		b, err := os.ReadFile(f)
-		if err != nil {
-			t.Fatal(err)
-		}
-		name := filepath.Base(f[:len(f)-len(".dat")])
-		if v := Datagram(b); v.Reason != found[name] {
+	maps.Copy(messages, torture.IPv6)
+	for name, text := range messages {
+		if v := Datagram([]byte(text)); v.Reason != found[name] {
 			t.Errorf("%s: %v, want %v", name, v.Reason, found[name])
 		}
 	}
