@@ -15,7 +15,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -23,11 +22,13 @@ import (
 
 	"github.com/speakops/sipedge/configs"
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // TestChart lets Helm write the chart's objects, and a Kubernetes API server judge them: a field that it
 // does not know is an error. What they start reads a configuration that passes `check`.
 func TestChart(t *testing.T) {
+	lab.Need(t, "helm", "kube-apiserver", "etcd")
 	t.Parallel()
 	chart := filepath.Join(lab.Root(), "configs", "deploy", "chart")
 	ask := apiServer(t)
@@ -86,7 +87,7 @@ func apiServer(t *testing.T) (ask func(method, path, body string) (code int, ans
 			t.Fatal(err)
 		}
 		cmd := exec.Command(program, args...)
-		cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+		cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, testenv.DieWithParent()
 		if err := cmd.Start(); err != nil {
 			t.Fatalf("%v; ./integration/test installs what is missing", err)
 		}

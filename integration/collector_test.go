@@ -10,10 +10,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
 )
 
@@ -39,7 +39,7 @@ func newCollector(t *testing.T) *otelCollector {
 	const way = "--set=receivers.otlp.protocols.%s.endpoint=%s"
 	cmd := exec.Command(program, fmt.Sprintf(way, "grpc", c.grpc), fmt.Sprintf(way, "http", c.http))
 	cmd.Stdout, cmd.Stderr = said, said
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = testenv.DieWithParent()
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}

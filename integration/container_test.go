@@ -17,6 +17,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // container is an image unpacked into a folder. Its programs run with its files, user, variables
@@ -75,7 +76,7 @@ func (c container) command(env []string, args ...string) *exec.Cmd {
 	argv := []string{"--mount-proc", "--root=" + c.root, "--wd=" + c.WorkingDir, "--setgid=" + group, "--setuid=" + user}
 	cmd := exec.Command("unshare", append(append(argv, c.Entrypoint...), args...)...)
 	cmd.Env = append(c.Env, env...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = testenv.DieWithParent()
 	return cmd
 }
 

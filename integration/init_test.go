@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // newcomer types commands into a shell that has found the programs.
@@ -27,7 +28,7 @@ func (n newcomer) command(line string) (*exec.Cmd, *bytes.Buffer) {
 	cmd := exec.Command("sh", "-c", line)
 	cmd.Env = append(os.Environ(), "PATH="+n.path+":"+os.Getenv("PATH"))
 	cmd.Stdout, cmd.Stderr = &out, &out
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = testenv.DieWithParent()
 	return cmd, &out
 }
 
@@ -66,6 +67,7 @@ func (n newcomer) leaves(line string) (stop func()) {
 // The commands that sipedge init prints bring up a first edge, and a second one beside
 // it, with the users of a Redis that outlive its restart.
 func TestCommandsOfInit(t *testing.T) {
+	lab.Need(t, "sh", "redis-server")
 	t.Parallel()
 	bins, done, err := lab.Build()
 	if err != nil {

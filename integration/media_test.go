@@ -350,6 +350,7 @@ func pcap(packets []heard) []byte {
 // The meter and tshark see the same packets at the same instants, and come to
 // the same figures.
 func TestMeterAgreesWithTshark(t *testing.T) {
+	lab.Need(t, "tshark")
 	t.Parallel()
 	dice := rand.New(rand.NewPCG(7, 11))
 	var m quality.Meter

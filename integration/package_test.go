@@ -14,6 +14,7 @@ import (
 
 // TestPackages installs, upgrades and removes what ./integration/package builds, in a folder.
 func TestPackages(t *testing.T) {
+	lab.Need(t, "bash", "git", "rpm", "dpkg-deb", "tar", "unshare")
 	t.Parallel()
 	first, later, root := t.TempDir(), t.TempDir(), t.TempDir()
 	build := func(into string) (deb, rpm string) {

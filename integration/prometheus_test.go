@@ -11,13 +11,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 var metricName = regexp.MustCompile(`\b(sipedge|go|process)_[a-z_]+\b`)
@@ -26,11 +26,7 @@ var metricName = regexp.MustCompile(`\b(sipedge|go|process)_[a-z_]+\b`)
 // load shows, a real Prometheus understands what they ask, and alerts fire in it.
 func TestDashboardAndAlerts(t *testing.T) {
 	t.Parallel()
-	for _, tool := range []string{"prometheus", "promtool"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Fatalf("%s is needed; ./integration/test installs what is missing", tool)
-		}
-	}
+	testenv.Need(t, "prometheus", "promtool")
 	dashboards := filepath.Join(lab.Root(), "configs", "dashboards")
 	if out, err := exec.Command("promtool", "test", "rules", filepath.Join(dashboards, "alerts.test.yaml")).CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
@@ -159,7 +155,7 @@ func startPrometheus(t *testing.T, l *lab.Lab, rules, dir string) ask {
 		t.Fatal(err)
 	}
 	cmd := exec.Command("prometheus", "--config.file="+file, "--storage.tsdb.path="+dir, fmt.Sprintf("--web.listen-address=127.0.0.1:%d", port), "--log.level=error")
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = testenv.DieWithParent()
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 // without bodies, and a capture, which tshark reads. The log has one line for each,
 // that names its trace, until somebody wants fewer lines.
 func TestSeeingCalls(t *testing.T) {
+	lab.Need(t, "tshark")
 	t.Parallel()
 	const busy, unknown, followed = "+12025550101", unknownNumber, "+12025559998"
 	l := lab.New(t, mayChoose) // which makes calls of the trunk test calls

@@ -18,7 +18,7 @@ import (
 func BenchmarkArm(b *testing.B) {
 	for _, count := range []int{10, 10_000, 100_000} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
-			rdb := client(b, startReal(b, "--slowlog-log-slower-than", "0", "--slowlog-max-len", "100000").addr)
+			rdb := client(b, startReal(b, "--slowlog-log-slower-than", "0", "--slowlog-max-len", "100000").Addr())
 			l := open(b, rdb, Options{})
 			r := first(b, l, edgeA, edgeB, edgeC)
 			var upload time.Duration
@@ -64,7 +64,7 @@ func cpu(b *testing.B, rdb *redis.Client) (total float64) {
 
 // BenchmarkStatus is what every edge does several times a second.
 func BenchmarkStatus(b *testing.B) {
-	l := open(b, client(b, startReal(b).addr), Options{})
+	l := open(b, client(b, startReal(b).Addr()), Options{})
 	r := first(b, l, edgeA, edgeB, edgeC)
 	list := numbers(b, 0, 10)
 	agreed(b, l, r, arm(r, "c-1", list, soon(time.Hour)), list)

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // A cluster of two masters. The chain's slot moves from one to the other: that
@@ -17,9 +19,9 @@ func TestClusterKeepsTheChainInOneSlot(t *testing.T) {
 	var nodes []*redis.Client
 	var addrs, bus []string
 	for i := range 2 {
-		bus = append(bus, fmt.Sprint(freePort(t)))
+		bus = append(bus, fmt.Sprint(testenv.Port(t)))
 		s := startReal(t, "--cluster-enabled", "yes", "--cluster-port", bus[i], "--cluster-config-file", "nodes.conf")
-		nodes, addrs = append(nodes, client(t, s.addr)), append(addrs, s.addr)
+		nodes, addrs = append(nodes, client(t, s.Addr())), append(addrs, s.Addr())
 		if err := nodes[i].ClusterAddSlotsRange(ctx, i*8192, i*8192+8191).Err(); err != nil {
 			t.Fatal(err)
 		}

@@ -39,7 +39,7 @@ func readCost(t *testing.T, rdb *redis.Client) cost {
 
 func TestArmingCostDoesNotGrowWithTheSchedule(t *testing.T) {
 	t.Parallel()
-	rdb := client(t, startReal(t).addr)
+	rdb := client(t, startReal(t).Addr())
 	l, other := open(t, rdb, Options{}), open(t, rdb, Options{})
 	r := first(t, l, edgeA, edgeB)
 	armOne := func() (c cost) {
@@ -149,7 +149,7 @@ func TestJournalRebuildsLargeRevisions(t *testing.T) {
 
 func TestJournalIsBoundedInBytes(t *testing.T) {
 	t.Parallel()
-	rdb := client(t, startReal(t, "--stream-node-max-entries", "1").addr)
+	rdb := client(t, startReal(t, "--stream-node-max-entries", "1").Addr())
 	l := open(t, rdb, Options{})
 	first(t, l, edgeA)
 	var ids []string

@@ -356,7 +356,7 @@ func TestScriptsAgreeWithTheReference(t *testing.T) {
 	})
 	t.Run("redis-server", func(t *testing.T) {
 		s := startReal(t)
-		rdb := client(t, s.addr)
+		rdb := client(t, s.Addr())
 		rapid.Check(t, func(r *rapid.T) {
 			rdb.FlushAll(ctx)
 			l := open(t, rdb, Options{})

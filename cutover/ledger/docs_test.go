@@ -238,7 +238,7 @@ func TestForeignKeysAreNamed(t *testing.T) {
 // A full store refuses, and nothing of a step is left behind.
 func TestFullStoreRefusesWholeSteps(t *testing.T) {
 	t.Parallel()
-	rdb := client(t, startReal(t).addr)
+	rdb := client(t, startReal(t).Addr())
 	l := open(t, rdb, Options{})
 	r := first(t, l, edgeA)
 	n := next(r)
@@ -293,7 +293,7 @@ func user(t *testing.T, admin *redis.Client, name string) *redis.Client {
 // nothing else; the one who writes numbers never comes near the chain.
 func TestACLConfinesToTheChain(t *testing.T) {
 	t.Parallel()
-	admin := client(t, startReal(t).addr)
+	admin := client(t, startReal(t).Addr())
 	rdb, writer := user(t, admin, "sipedge-edge"), user(t, admin, "sipedge-operator")
 	store := must[*feed.Store](t)(feed.NewStore(writer, prefix, feed.StoreOptions{}))
 	n := routing.Number{PublicNumber: 12025550143, RoutingAuthority: routing.Legacy, PortingState: routing.Draft}
@@ -388,7 +388,7 @@ func TestAStoreThatDoesNotSayWhichItIs(t *testing.T) {
 		}
 	}
 	// A real server, whose user may not.
-	admin := client(t, startReal(t).addr)
+	admin := client(t, startReal(t).Addr())
 	rdb := user(t, admin, "sipedge-edge")
 	if err := admin.Do(ctx, "ACL", "SETUSER", "sipedge-edge", "-info").Err(); err != nil {
 		t.Fatal(err)

@@ -14,14 +14,14 @@ import (
 func TestRealRestartAndFirstReplica(t *testing.T) {
 	t.Parallel()
 	s := startReal(t)
-	rdb := client(t, s.addr)
+	rdb := client(t, s.Addr())
 	l := open(t, rdb, Options{})
 	r := first(t, l, edgeA)
 	if err := rdb.Save(ctx).Err(); err != nil {
 		t.Fatal(err)
 	}
-	s.stop()
-	s.start()
+	s.Kill()
+	s.Start(t)
 	eventually(t, "it answers", func() bool { return rdb.Ping(ctx).Err() == nil })
 	var un *UnrecoveredError
 	if _, err := l.Ack(ctx, anyGeneration, edgeA, r.ID); !errors.As(err, &un) {
@@ -46,10 +46,10 @@ func TestRealRestartAndFirstReplica(t *testing.T) {
 		return o.Replicas == Replicas{1, 1}
 	})
 	var role *feed.RoleError
-	if _, err := open(t, client(t, b.addr), Options{}).Status(ctx); !errors.As(err, &role) {
+	if _, err := open(t, client(t, b.Addr()), Options{}).Status(ctx); !errors.As(err, &role) {
 		t.Fatalf("the replica was believed: %v", err)
 	}
-	clock := open(t, client(t, b.addr), Options{}).Sampler()
+	clock := open(t, client(t, b.Addr()), Options{}).Sampler()
 	defer clock.Close()
 	if s, err := clock.Sample(ctx); !errors.As(err, &role) {
 		t.Fatalf("the replica's clock was believed: %+v %v", s, err)
@@ -61,12 +61,12 @@ func TestRealRestartAndFirstReplica(t *testing.T) {
 func TestRealFailoverThatLosesTheTail(t *testing.T) {
 	t.Parallel()
 	a := startReal(t)
-	atA := client(t, a.addr)
+	atA := client(t, a.Addr())
 	b := replicaOf(t, a)
 	la := open(t, atA, Options{WaitFor: 50 * time.Millisecond})
 	r := first(t, la, edgeA, edgeB)
 	list := numbers(t, 0, 10)
-	atB := client(t, b.addr)
+	atB := client(t, b.Addr())
 	eventually(t, "the replica has the first revision", func() bool { return atB.HGet(ctx, la.keys.tag+"state", "committed").Val() == string(r.ID) })
 
 	// The link is gone: the replica asks a port where nobody is.

@@ -4,10 +4,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"net"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -20,6 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -80,79 +77,16 @@ func client(t testing.TB, addr string) *redis.Client {
 	return rdb
 }
 
-// real is a redis-server with nothing on disk unless asked.
-type real struct {
-	t    testing.TB
-	addr string
-	port int
-	dir  string
-	cmd  *exec.Cmd
-	args []string
-}
-
-func freePort(t testing.TB) int {
+func startReal(t testing.TB, args ...string) *testenv.Redis {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
-}
-
-func startReal(t testing.TB, args ...string) *real {
-	t.Helper()
-	port := freePort(t)
-	s := &real{t: t, addr: fmt.Sprintf("127.0.0.1:%d", port), port: port, dir: t.TempDir(),
-		args: append([]string{"--save", "", "--appendonly", "no", "--repl-diskless-sync-delay", "0", "--enable-debug-command", "local"}, args...)}
-	s.start()
-	t.Cleanup(s.stop)
-	return s
-}
-
-func (s *real) start() {
-	s.t.Helper()
-	bin, err := exec.LookPath("redis-server")
-	if err != nil {
-		s.t.Fatal("this test needs a real redis-server: apt-get install redis-server")
-	}
-	log, err := os.Create(filepath.Join(s.dir, "log"))
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	defer log.Close()
-	s.cmd = exec.Command(bin, append([]string{"--port", fmt.Sprint(s.port), "--bind", "127.0.0.1", "--dir", s.dir}, s.args...)...)
-	s.cmd.Stdout, s.cmd.Stderr = log, log
-	if err := s.cmd.Start(); err != nil {
-		s.t.Fatal(err)
-	}
-	for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(20 * time.Millisecond) {
-		c, err := net.Dial("tcp", s.addr)
-		if err == nil {
-			_ = c.Close()
-			return
-		}
-		if time.Now().After(deadline) {
-			text, _ := os.ReadFile(log.Name())
-			s.t.Fatalf("redis-server does not come up: %s", text)
-		}
-	}
-}
-
-func (s *real) stop() {
-	if s.cmd == nil {
-		return
-	}
-	_ = s.cmd.Process.Kill()
-	_ = s.cmd.Wait()
-	s.cmd = nil
+	return testenv.NewRedis(t, append([]string{"--repl-diskless-sync-delay", "0", "--enable-debug-command", "local"}, args...)...)
 }
 
 // replicaOf starts a replica and waits until it has what the master has.
-func replicaOf(t testing.TB, master *real) *real {
+func replicaOf(t testing.TB, master *testenv.Redis) *testenv.Redis {
 	t.Helper()
-	r := startReal(t, "--replicaof", "127.0.0.1", fmt.Sprint(master.port))
-	c := client(t, r.addr)
+	r := startReal(t, "--replicaof", "127.0.0.1", fmt.Sprint(master.Port))
+	c := client(t, r.Addr())
 	eventually(t, "the replica is in step", func() bool {
 		return strings.Contains(c.Info(ctx, "replication").Val(), "master_link_status:up")
 	})
@@ -178,7 +112,7 @@ func everywhere(t *testing.T, test func(t *testing.T, l *Ledger, rdb *redis.Clie
 	})
 	t.Run("redis-server", func(t *testing.T) {
 		t.Parallel()
-		rdb := client(t, startReal(t).addr)
+		rdb := client(t, startReal(t).Addr())
 		test(t, open(t, rdb, Options{}), rdb)
 	})
 }

@@ -15,7 +15,7 @@ import (
 func TestAnEmptiedStoreIsNoFirstClock(t *testing.T) {
 	s := startStore(t)
 	_, records := some(t, 1)
-	rdb := redis.NewClient(&redis.Options{Addr: s.addr()})
+	rdb := redis.NewClient(&redis.Options{Addr: s.Addr()})
 	defer rdb.Close()
 	chain, err := ledger.New(rdb, "speakops", ledger.Options{})
 	if err != nil {

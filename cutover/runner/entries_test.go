@@ -66,7 +66,7 @@ func TestLargeScheduleInTheEdgeJournal(t *testing.T) {
 		t.Fatal(err)
 	}
 	edge.stop()
-	s.kill()
+	s.Kill()
 	restarted := startMember(t, s, "edge-1", crashed, table, false)
 	if got, _ := restarted.Pair().Committed.Encode(); string(got) != string(want) || restarted.Self() != edge.Self() {
 		t.Errorf("after a crash %s has\n%s\nwant\n%s", restarted.Self(), got, want)

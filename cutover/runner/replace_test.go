@@ -25,8 +25,8 @@ func TestAnEdgeWithoutItsDataFolderComesBack(t *testing.T) {
 			}
 			lost.stop()
 			if c.restarts {
-				s.kill()
-				s.start()
+				s.Kill()
+				s.Start(t)
 			}
 			again := startMember(t, s, "edge-2", t.TempDir(), records, false)
 			until(t, "the line that lets it in", func() bool {

@@ -5,12 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
-	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -20,6 +16,7 @@ import (
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/clock"
 	"github.com/speakops/sipedge/cutover/ledger"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/e164"
 )
@@ -30,51 +27,9 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
 }
 
-// store is a real redis-server that can die and come back.
-type store struct {
-	t    testing.TB
-	dir  string
-	port int
-	cmd  *exec.Cmd
-}
-
-func startStore(t testing.TB) *store {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &store{t: t, dir: t.TempDir(), port: l.Addr().(*net.TCPAddr).Port}
-	_ = l.Close()
-	s.start()
-	t.Cleanup(s.kill)
-	return s
-}
-
-func (s *store) addr() string { return "127.0.0.1:" + strconv.Itoa(s.port) }
-
-func (s *store) start() {
-	s.t.Helper()
-	s.cmd = exec.Command("redis-server", "--bind", "127.0.0.1", "--port", strconv.Itoa(s.port), "--save", "", "--appendonly", "yes",
-		"--appendfsync", "always", "--dir", s.dir)
-	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if err := s.cmd.Start(); err != nil {
-		s.t.Fatalf("redis-server: %v; ./integration/test installs it", err)
-	}
-	for range 500 {
-		if c, err := net.Dial("tcp", s.addr()); err == nil {
-			_ = c.Close()
-			return
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	s.t.Fatal("redis-server does not listen")
-}
-
-func (s *store) kill() {
-	if s.cmd != nil && s.cmd.ProcessState == nil {
-		_ = s.cmd.Process.Kill()
-		_ = s.cmd.Wait()
-	}
+// startStore starts a redis-server that keeps its data over a restart.
+func startStore(t testing.TB) *testenv.Redis {
+	return testenv.NewRedis(t, "--appendonly", "yes", "--appendfsync", "always")
 }
 
 // table is an edge's number table, all legacy's but where it says otherwise.
@@ -112,15 +67,15 @@ type member struct {
 	logs *strings.Builder
 }
 
-func startMember(t testing.TB, s *store, name, dir string, records cutover.Records, auto bool, hooks ...Webhook) *member {
+func startMember(t testing.TB, s *testenv.Redis, name, dir string, records cutover.Records, auto bool, hooks ...Webhook) *member {
 	t.Helper()
 	return startWith(t, s, Options{Edge: name, Dir: dir, Records: records, Webhooks: hooks, Auto: auto})
 }
 
 // startWith starts an edge with everything else as every edge has it.
-func startWith(t testing.TB, s *store, o Options) *member {
+func startWith(t testing.TB, s *testenv.Redis, o Options) *member {
 	t.Helper()
-	rdb := redis.NewClient(&redis.Options{Addr: s.addr(), MaxRetries: -1, DialTimeout: 300 * time.Millisecond})
+	rdb := redis.NewClient(&redis.Options{Addr: s.Addr(), MaxRetries: -1, DialTimeout: 300 * time.Millisecond})
 	chain, err := ledger.New(rdb, "speakops", ledger.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -168,7 +123,7 @@ func until(t testing.TB, what string, ok func() bool) {
 }
 
 // three edges on one store, all of them members.
-func three(t testing.TB, s *store, records cutover.Records, hooks ...Webhook) []*member {
+func three(t testing.TB, s *testenv.Redis, records cutover.Records, hooks ...Webhook) []*member {
 	t.Helper()
 	var all []*member
 	for i := range 3 {
@@ -219,7 +174,7 @@ func TestACutoverFromArmToSettle(t *testing.T) {
 		t.Fatalf("arm: %+v, %v", c, err)
 	}
 	// From here on nobody needs the store.
-	s.kill()
+	s.Kill()
 	for _, e := range edges {
 		if h := e.holder(n); h != "legacy" {
 			t.Errorf("%s: %q before the instant", e.Self(), h)
@@ -231,7 +186,7 @@ func TestACutoverFromArmToSettle(t *testing.T) {
 			t.Errorf("%s flipped at %v, before %v", e.Self(), now, at)
 		}
 	}
-	s.start()
+	s.Start(t)
 	back, err := edges[2].Rollback(within(t, 15*time.Second), "bo", "c-1")
 	if err != nil || !back.Armed() {
 		t.Fatalf("rollback after a restart of the store: %+v, %v", back, err)
@@ -302,7 +257,7 @@ func TestARestartKeepsIdentityAndSchedule(t *testing.T) {
 	}
 	self := edges[1].Self()
 	edges[1].stop()
-	s.kill()
+	s.Kill()
 	again := startMember(t, s, "edge-2", edges[1].dir, records, false)
 	if again.Self() != self {
 		t.Errorf("%s came back as %s", self, again.Self())

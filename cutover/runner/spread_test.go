@@ -14,9 +14,9 @@ import (
 // Whoever asks for a change hears how many replicas had it when it was committed.
 func TestTheCountOfReplicasReachesWhoAsked(t *testing.T) {
 	s, replica := startStore(t), startStore(t)
-	rdb := redis.NewClient(&redis.Options{Addr: replica.addr()})
+	rdb := redis.NewClient(&redis.Options{Addr: replica.Addr()})
 	defer rdb.Close()
-	if err := rdb.Do(t.Context(), "REPLICAOF", "127.0.0.1", strconv.Itoa(s.port)).Err(); err != nil {
+	if err := rdb.Do(t.Context(), "REPLICAOF", "127.0.0.1", strconv.Itoa(s.Port)).Err(); err != nil {
 		t.Fatal(err)
 	}
 	until(t, "the replica", func() bool {

@@ -115,7 +115,7 @@ func TestTheFirstCallOnTheNewSideIsNoted(t *testing.T) {
 	edges[1].Carried(n, routing.Legacy, "too early")
 	until(t, "the flip", func() bool { return edges[1].holder(n) == "speakops" })
 	// What is told first must not keep back what is told later.
-	rdb := redis.NewClient(&redis.Options{Addr: s.addr()})
+	rdb := redis.NewClient(&redis.Options{Addr: s.Addr()})
 	defer rdb.Close()
 	until(t, "the flip among the events", func() bool { return rdb.XLen(t.Context(), "speakops:chain:{chain}:events").Val() == 1 })
 	edges[1].Carried(n, routing.Legacy, "to the old side")

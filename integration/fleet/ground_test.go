@@ -1,3 +1,5 @@
+//go:build linux
+
 package fleet
 
 import (
@@ -19,6 +21,9 @@ const inside = "SIPEDGE_FLEET_INSIDE"
 // TestMain runs the tests in a network of their own: addresses and ports are
 // nobody else's, and all of it is gone with the process.
 func TestMain(m *testing.M) {
+	if _, err := exec.LookPath("ip"); err != nil {
+		lab.Main(m) // every test skips
+	}
 	if os.Getenv(inside) == "" {
 		os.Exit(enter())
 	}

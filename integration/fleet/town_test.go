@@ -1,3 +1,5 @@
+//go:build linux
+
 package fleet
 
 import (
@@ -64,6 +66,7 @@ type outage struct {
 // openTown starts everything, with numbers that belong to legacy.
 func openTown(t testing.TB, count, orders int) *town {
 	t.Helper()
+	lab.Need(t, "ip", "redis-server", "sipp")
 	w := &town{t: t, nth: towns.Add(1), count: count, orders: orders, began: time.Now()}
 	for i, name := range []string{"redis-a", "redis-b", "sentinel"} {
 		w.stores[i] = newHouse(t, w.nth, name, 21+i)

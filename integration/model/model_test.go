@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // run is one search of the whole state space.
@@ -114,11 +116,7 @@ var model []byte
 // TestModel needs spin and gcc; ./integration/test installs them. MODEL=all runs
 // the long searches and those with a broken rule too, which takes many minutes.
 func TestModel(t *testing.T) {
-	for _, tool := range []string{"spin", "gcc"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Fatalf("%v: apt-get install spin gcc libc6-dev, or run ./integration/test", err)
-		}
-	}
+	testenv.Need(t, "spin", "gcc")
 	// Two searches at a time: each wants a core, and up to some gigabytes.
 	turn := make(chan struct{}, min(2, runtime.NumCPU()))
 	for _, r := range runs {

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"net"
-	"os/exec"
 	"strconv"
 	"strings"
 	"sync"
@@ -19,6 +17,7 @@ import (
 	"github.com/redis/go-redis/v9/logging"
 	"go.uber.org/goleak"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/ratelimit"
 )
 
@@ -27,52 +26,9 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// server is a real redis-server that keeps nothing.
-type server struct {
-	t    *testing.T
-	port string
-	cmd  *exec.Cmd
-}
-
-func startServer(t *testing.T) *server {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, port, _ := net.SplitHostPort(l.Addr().String())
-	l.Close()
-	s := &server{t: t, port: port}
-	s.start()
-	t.Cleanup(s.stop)
-	return s
-}
-
-func (s *server) start() {
-	s.t.Helper()
-	s.cmd = exec.Command("redis-server", "--port", s.port, "--bind", "127.0.0.1", "--dir", s.t.TempDir(), "--save", "", "--appendonly", "no")
-	if err := s.cmd.Start(); err != nil {
-		s.t.Fatal("this test needs a real redis-server: apt-get install redis-server: ", err)
-	}
-	c := s.client()
-	for deadline := time.Now().Add(10 * time.Second); c.Ping(context.Background()).Err() != nil; time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			s.t.Fatal("redis-server does not answer")
-		}
-	}
-}
-
-func (s *server) stop() {
-	if s.cmd != nil {
-		_ = s.cmd.Process.Kill()
-		_ = s.cmd.Wait()
-		s.cmd = nil
-	}
-}
-
-func (s *server) client() *redis.Client {
-	c := redis.NewClient(&redis.Options{Addr: "127.0.0.1:" + s.port, MaxRetries: -1, DialTimeout: time.Second})
-	s.t.Cleanup(func() { _ = c.Close() })
+func connect(t *testing.T, server *testenv.Redis) *redis.Client {
+	c := redis.NewClient(&redis.Options{Addr: server.Addr(), MaxRetries: -1, DialTimeout: time.Second})
+	t.Cleanup(func() { _ = c.Close() })
 	return c
 }
 
@@ -108,7 +64,7 @@ func (e *edge) share() ratelimit.Share { s, _ := e.door.Lent(); return s }
 // The script and ratelimit.Offer are the same arithmetic: whatever three edges
 // tell, the store answers what the model does.
 func TestScriptAgreesWithTheModel(t *testing.T) {
-	for name, rdb := range map[string]*redis.Client{"redis-server": startServer(t).client(), "miniredis": small(t)} {
+	for name, rdb := range map[string]*redis.Client{"redis-server": connect(t, testenv.NewRedis(t)), "miniredis": small(t)} {
 		t.Run(name, func(t *testing.T) {
 			ctx := context.Background()
 			r := rand.New(rand.NewPCG(1, 2))
@@ -160,11 +116,11 @@ func small(t *testing.T) *redis.Client {
 // Three edges, one trunk of 90 calls: shares never exceed it, follow demand
 // within two seconds, stay when Redis dies, and come back when it does.
 func TestThreeEdgesShareATrunk(t *testing.T) {
-	redisServer := startServer(t)
+	redisServer := testenv.NewRedis(t)
 	limits := ratelimit.Limits{CPS: 1e5, Concurrent: 90}
 	var edges [3]*edge
 	for i := range edges {
-		edges[i] = newEdge(t, redisServer.client(), fmt.Sprintf("edge-%d", i+1), limits, Options{})
+		edges[i] = newEdge(t, connect(t, redisServer), fmt.Sprintf("edge-%d", i+1), limits, Options{})
 	}
 	watch := &watcher{t: t, edges: edges[:], limit: 90}
 	ctx, stop := context.WithCancel(context.Background())
@@ -192,7 +148,7 @@ func TestThreeEdgesShareATrunk(t *testing.T) {
 	t.Logf("another one had its %d places %v after the first ones were free", edges[2].door.Up(), time.Since(began))
 
 	// Redis dies: shares stay as they are, and so does their sum.
-	redisServer.stop()
+	redisServer.Kill()
 	watch.until(func() bool { return edges[0].Status().Silent && edges[1].Status().Silent && edges[2].Status().Silent })
 	before := [3]ratelimit.Share{edges[0].share(), edges[1].share(), edges[2].share()}
 	edges[2].empty()
@@ -211,7 +167,7 @@ func TestThreeEdgesShareATrunk(t *testing.T) {
 		t.Errorf("the last share is %d places, want the 88 or more it had", edges[2].door.Up())
 	}
 	// It comes back empty: all edges tell what they hold, nothing is given twice.
-	redisServer.start()
+	redisServer.Start(t)
 	edges[2].empty()
 	watch.until(func() bool { edges[1].fill(); return edges[1].door.Up() >= 88 })
 }
@@ -265,7 +221,7 @@ func (e *edge) empty() {
 
 // Demand moves a whole trunk in three reports of each edge: 0.9 s at 300 ms.
 func TestSharesMoveInThreeReports(t *testing.T) {
-	rdb := startServer(t).client()
+	rdb := connect(t, testenv.NewRedis(t))
 	limits := ratelimit.Limits{Concurrent: 90}
 	a, b := newEdge(t, rdb, "a", limits, Options{}), newEdge(t, rdb, "b", limits, Options{})
 	age(t, rdb)
@@ -303,7 +259,7 @@ func age(t *testing.T, rdb *redis.Client) {
 // An edge that is not heard of for a lease holds nothing any more, one that
 // leaves holds nothing at once.
 func TestTheDeadHoldNothing(t *testing.T) {
-	rdb := startServer(t).client()
+	rdb := connect(t, testenv.NewRedis(t))
 	limits := ratelimit.Limits{CPS: 90, Concurrent: 90}
 	o := Options{Lease: 300 * time.Millisecond}
 	a, b, c := newEdge(t, rdb, "a", limits, o), newEdge(t, rdb, "b", limits, o), newEdge(t, rdb, "c", limits, o)
@@ -333,7 +289,7 @@ func TestTheDeadHoldNothing(t *testing.T) {
 
 // A store that lost its data gives nobody more until all have told what they hold.
 func TestLostDataIsNotGivenTwice(t *testing.T) {
-	rdb := startServer(t).client()
+	rdb := connect(t, testenv.NewRedis(t))
 	limits := ratelimit.Limits{CPS: 90, Concurrent: 90}
 	a, b := newEdge(t, rdb, "a", limits, Options{}), newEdge(t, rdb, "b", limits, Options{})
 	age(t, rdb)
@@ -352,7 +308,7 @@ func TestLostDataIsNotGivenTwice(t *testing.T) {
 // What stands in Redis may be anybody's; a share is what the script says, or stays.
 func TestGarbageInRedis(t *testing.T) {
 	ctx := context.Background()
-	rdb := startServer(t).client()
+	rdb := connect(t, testenv.NewRedis(t))
 	a := newEdge(t, rdb, "a", ratelimit.Limits{CPS: 90, Concurrent: 90}, Options{})
 	a.report(t)
 	before := a.share()

@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -50,7 +51,7 @@ func logged(o Options) (Options, *lines) {
 func TestRecordsChangedPastTheScriptAreFound(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 300)
 	o, log := logged(brisk)
@@ -116,7 +117,7 @@ func TestRecordsChangedPastTheScriptAreFound(t *testing.T) {
 // What changes while it is compared is no difference.
 func TestComparingWhileNumbersChange(t *testing.T) {
 	t.Parallel()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 100)
 	f, _ := following(t, rdb, brisk)
@@ -148,7 +149,7 @@ func TestComparingWhileNumbersChange(t *testing.T) {
 // A store that lost everything is one line, not one for each partition.
 func TestAnEmptiedStoreIsToldOnce(t *testing.T) {
 	t.Parallel()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	fill(t, store(t, rdb), 0, 300)
 	o, log := logged(brisk)
 	f, _ := following(t, rdb, o)

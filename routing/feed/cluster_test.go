@@ -12,23 +12,14 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
-func freePort(t testing.TB) int {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port
-}
-
 // startNode is one node of a cluster. Its bus gets a port of its own, since
 // 10,000 above the other is often none.
-func startNode(t testing.TB) *server {
-	return startServer(t, "--cluster-enabled", "yes", "--cluster-node-timeout", "1000", "--cluster-port", fmt.Sprint(freePort(t)),
+func startNode(t testing.TB) *testenv.Redis {
+	return testenv.NewRedis(t, "--cluster-enabled", "yes", "--cluster-node-timeout", "1000", "--cluster-port", fmt.Sprint(testenv.Port(t)),
 		"--cluster-config-file", "nodes.conf")
 }
 
@@ -39,8 +30,8 @@ func startCluster(t *testing.T) (nodes []*redis.Client, addrs []string) {
 	var bus []string
 	for i := range 3 {
 		srv := startNode(t)
-		nodes, addrs = append(nodes, client(t, srv.addr)), append(addrs, srv.addr)
-		bus = append(bus, srv.args[5])
+		nodes, addrs = append(nodes, client(t, srv.Addr())), append(addrs, srv.Addr())
+		bus = append(bus, srv.Args[5])
 		first, last := i*16384/3, (i+1)*16384/3-1
 		if err := nodes[i].ClusterAddSlotsRange(ctx, first, last).Err(); err != nil {
 			t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -45,7 +46,7 @@ func TestDigestsAgreeWhileNumbersChange(t *testing.T) {
 func TestDifferingDigestIsRepairedByReadingThePartition(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 200)
 	f, table := following(t, rdb, brisk)
@@ -94,10 +95,10 @@ func turnstile(t *testing.T, to *atomic.Pointer[string]) *redis.Client {
 	return rdb
 }
 
-func replicaOf(t *testing.T, master *server) *server {
+func replicaOf(t *testing.T, master *testenv.Redis) *testenv.Redis {
 	t.Helper()
-	r := startServer(t, "--replicaof", fmt.Sprintf("127.0.0.1 %d", master.port), "--repl-diskless-sync-delay", "0")
-	inStep(t, client(t, r.addr))
+	r := testenv.NewRedis(t, "--replicaof", fmt.Sprintf("127.0.0.1 %d", master.Port), "--repl-diskless-sync-delay", "0")
+	inStep(t, client(t, r.Addr()))
 	return r
 }
 
@@ -114,13 +115,13 @@ func inStep(t *testing.T, replica *redis.Client) {
 func TestAnotherHistoryOfTheSameLengthIsFound(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	a := startServer(t)
-	atA := client(t, a.addr)
+	a := testenv.NewRedis(t)
+	atA := client(t, a.Addr())
 	fill(t, store(t, atA), 0, 200)
 	b := replicaOf(t, a)
-	atB := client(t, b.addr)
+	atB := client(t, b.Addr())
 	to := new(atomic.Pointer[string])
-	to.Store(&a.addr)
+	to.Store(new(a.Addr()))
 	f, table := following(t, turnstile(t, to), brisk)
 	loaded(t, f)
 	if err := atB.Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
@@ -136,8 +137,8 @@ func TestAnotherHistoryOfTheSameLengthIsFound(t *testing.T) {
 	}
 	other.LegacyRoute = "on-b"
 	put(t, store(t, atB), other)
-	to.Store(&b.addr)
-	a.stop()
+	to.Store(new(b.Addr()))
+	a.Kill()
 	eventually(t, "b's write arrives", holds(table, other))
 	eventually(t, "a's write is listed as lost", func() bool { return f.Stats().Lost == 1 })
 	if !holds(table, lost)() {
@@ -205,21 +206,21 @@ func TestReapplyRestoresAuthorityAndDeletions(t *testing.T) {
 func TestDemotedMasterThatStillAnswersIsNotBelieved(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	a := startServer(t)
-	atA := client(t, a.addr)
+	a := testenv.NewRedis(t)
+	atA := client(t, a.Addr())
 	fill(t, store(t, atA), 0, 100)
 	b := replicaOf(t, a)
-	f, table := following(t, client(t, a.addr), brisk)
+	f, table := following(t, client(t, a.Addr()), brisk)
 	loaded(t, f)
-	if err := client(t, b.addr).Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
+	if err := client(t, b.Addr()).Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
 		t.Fatal(err)
 	}
-	if err := atA.Do(ctx, "REPLICAOF", "127.0.0.1", b.port).Err(); err != nil {
+	if err := atA.Do(ctx, "REPLICAOF", "127.0.0.1", b.Port).Err(); err != nil {
 		t.Fatal(err)
 	}
 	var demoted *RoleError
 	eventually(t, "it says what is wrong", func() bool { return errors.As(f.Stats().Away, &demoted) })
-	if demoted.Master != b.addr {
+	if demoted.Master != b.Addr() {
 		t.Fatalf("its master is %s", demoted.Master)
 	}
 	eventually(t, "the table ages", func() bool { return f.Age() > time.Second })
@@ -242,8 +243,8 @@ func TestDemotedMasterThatStillAnswersIsNotBelieved(t *testing.T) {
 
 func TestLookupWhileTheFirstLoadRuns(t *testing.T) {
 	ctx := context.Background()
-	srv := startServer(t)
-	rdb := client(t, srv.addr)
+	srv := testenv.NewRedis(t)
+	rdb := client(t, srv.Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 50)
 	table := new(routing.Table)
@@ -272,7 +273,7 @@ func TestLookupWhileTheFirstLoadRuns(t *testing.T) {
 	}
 
 	// A store that does not answer costs a call 100 ms, and calls beyond the bound nothing.
-	if err := client(t, srv.addr).Do(ctx, "CLIENT", "PAUSE", 1200, "ALL").Err(); err != nil {
+	if err := client(t, srv.Addr()).Do(ctx, "CLIENT", "PAUSE", 1200, "ALL").Err(); err != nil {
 		t.Fatal(err)
 	}
 	var busy, away atomic.Int64

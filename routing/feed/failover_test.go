@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -14,53 +11,26 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
 func linkUp(info string) bool { return strings.Contains(info, "master_link_status:up") }
 
-// startSentinel watches master as "numbers". redis-server with --sentinel is
-// what the program redis-sentinel is.
-func startSentinel(t *testing.T, master *server) (addr string) {
-	t.Helper()
-	port := freePort(t)
-	conf := filepath.Join(t.TempDir(), "sentinel.conf")
-	text := fmt.Sprintf("port %d\nbind 127.0.0.1\ndir %s\nsentinel monitor numbers 127.0.0.1 %d 1\n"+
-		"sentinel down-after-milliseconds numbers 500\nsentinel failover-timeout numbers 4000\n", port, filepath.Dir(conf), master.port)
-	if err := os.WriteFile(conf, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	bin, err := exec.LookPath("redis-server")
-	if err != nil {
-		t.Fatal("this test needs a real redis-server: apt-get install redis-server")
-	}
-	cmd := exec.Command(bin, conf, "--sentinel")
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
-	addr = fmt.Sprintf("127.0.0.1:%d", port)
-	c := client(t, addr)
-	eventually(t, "the sentinel knows the replica", func() bool {
-		return strings.Contains(c.Info(context.Background(), "sentinel").Val(), "slaves=1")
-	})
-	return addr
-}
-
 // Behind Sentinel there are two servers to be wrong about, and a name: the message says
 // which, and what to correct.
 func TestTroubleWithSentinelIsNamed(t *testing.T) {
 	t.Parallel()
-	master := startServer(t)
+	master := testenv.NewRedis(t)
 	replicaOf(t, master)
-	sentinel := startSentinel(t, master)
+	sentinel := testenv.Sentinel(t, master)
 	reach := func(o redis.FailoverOptions) string {
 		o.DialTimeout, o.DialerRetries, o.MaxRetries = time.Second, 1, -1
 		rdb := redis.NewFailoverClient(&o)
 		defer rdb.Close()
 		return fmt.Sprint(Reach(context.Background(), rdb, 5*time.Second))
 	}
-	nobody := fmt.Sprintf("127.0.0.1:%d", freePort(t))
+	nobody := fmt.Sprintf("127.0.0.1:%d", testenv.Port(t))
 	if says := reach(redis.FailoverOptions{MasterName: "numbers", SentinelAddrs: []string{sentinel}}); says != "<nil>" {
 		t.Errorf("nothing is wrong: %s", says)
 	}
@@ -131,10 +101,10 @@ func neverBack(ctx context.Context, t *testing.T, table *routing.Table, numbers 
 
 func TestSentinelFailover(t *testing.T) {
 	t.Parallel()
-	a := startServer(t)
-	fill(t, store(t, client(t, a.addr)), 0, 200)
+	a := testenv.NewRedis(t)
+	fill(t, store(t, client(t, a.Addr())), 0, 200)
 	b := replicaOf(t, a)
-	sentinel := startSentinel(t, a)
+	sentinel := testenv.Sentinel(t, a)
 	open := func() *redis.Client {
 		rdb := redis.NewUniversalClient(&redis.UniversalOptions{MasterName: "numbers", Addrs: []string{sentinel},
 			DialTimeout: time.Second, ReadTimeout: time.Second, MaxRetries: 1}).(*redis.Client)
@@ -154,9 +124,9 @@ func TestSentinelFailover(t *testing.T) {
 	safe := func() int { w.mu.Lock(); defer w.mu.Unlock(); return len(w.safe) }
 	eventually(t, "writes flow", func() bool { return safe() > 50 })
 
-	a.stop()
+	a.Kill()
 	eventually(t, "the replica is promoted", func() bool {
-		return !readRole(client(t, b.addr).Info(ctx, "replication").Val()).isReplica
+		return !readRole(client(t, b.Addr()).Info(ctx, "replication").Val()).isReplica
 	})
 	w.mu.Lock()
 	w.alone = true
@@ -202,17 +172,17 @@ func older(a, b string) bool {
 func TestLoadingStoreIsWaitedFor(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	srv := startServer(t)
-	rdb := client(t, srv.addr)
+	srv := testenv.NewRedis(t)
+	rdb := client(t, srv.Addr())
 	fill(t, store(t, rdb), 0, 2000)
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
 	if err := rdb.Save(ctx).Err(); err != nil {
 		t.Fatal(err)
 	}
-	srv.stop()
-	srv.args = append(srv.args, "--key-load-delay", "1000", "--loading-process-events-interval-bytes", "1024")
-	srv.start()
+	srv.Kill()
+	srv.Args = append(srv.Args, "--key-load-delay", "1000", "--loading-process-events-interval-bytes", "1024")
+	srv.Launch(t)
 	eventually(t, "it says that the store is loading", func() bool {
 		away := f.Stats().Away
 		return away != nil && strings.Contains(away.Error(), "still loading")
@@ -233,7 +203,7 @@ func TestLoadingStoreIsWaitedFor(t *testing.T) {
 
 func TestFullStoreRefusesWritesAndIsStillFollowed(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 100)
 	f, table := following(t, rdb, brisk)

@@ -9,19 +9,20 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
 func TestRestartWithoutDataKeepsNumbersAndListsThemLost(t *testing.T) {
 	t.Parallel()
-	srv := startServer(t)
-	rdb := client(t, srv.addr)
+	srv := testenv.NewRedis(t)
+	rdb := client(t, srv.Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 500)
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
 
-	srv.stop()
+	srv.Kill()
 	at := f.FreshAt()
 	eventually(t, "a dead store ages", func() bool { return f.Age() > 700*time.Millisecond })
 	if f.FreshAt().Sub(at) > 200*time.Millisecond {
@@ -32,7 +33,7 @@ func TestRestartWithoutDataKeepsNumbersAndListsThemLost(t *testing.T) {
 		t.Fatalf("%d numbers", table.Len())
 	}
 
-	srv.start()
+	srv.Start(t)
 	eventually(t, "losses are listed", func() bool { return f.Stats().Lost == 500 })
 	if table.Len() != 500 || len(f.Lost(10)) != 10 {
 		t.Fatalf("%d numbers kept", table.Len())
@@ -46,7 +47,7 @@ func TestRestartWithoutDataKeepsNumbersAndListsThemLost(t *testing.T) {
 }
 
 func TestFlushIsDetectedAndNewerRecordsStay(t *testing.T) {
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 300)
 	f, table := following(t, rdb, brisk)
@@ -67,7 +68,7 @@ func TestFlushIsDetectedAndNewerRecordsStay(t *testing.T) {
 
 func TestRolledBackStoreDoesNotTakeTheTableBack(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	n := legacy(nth(1))
 	n.LegacyRoute = "old"
@@ -100,7 +101,7 @@ func TestRolledBackStoreDoesNotTakeTheTableBack(t *testing.T) {
 
 func TestTrimmedStreamIsReadAsAWhole(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 100)
 	f, table := following(t, rdb, brisk)
@@ -131,8 +132,8 @@ func TestTrimmedStreamIsReadAsAWhole(t *testing.T) {
 
 func TestKilledAndPausedConnections(t *testing.T) {
 	ctx := context.Background()
-	srv := startServer(t)
-	rdb, admin := client(t, srv.addr), client(t, srv.addr)
+	srv := testenv.NewRedis(t)
+	rdb, admin := client(t, srv.Addr()), client(t, srv.Addr())
 	s := store(t, admin)
 	fill(t, s, 0, 200)
 	f, table := following(t, rdb, brisk)
@@ -159,7 +160,7 @@ func TestKilledAndPausedConnections(t *testing.T) {
 
 func TestGarbageIsCountedAndTheOldViewKept(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 100)
 	f, table := following(t, rdb, brisk)
@@ -196,7 +197,7 @@ func TestGarbageIsCountedAndTheOldViewKept(t *testing.T) {
 func TestUnreadableStreamOrMetaAgesTheTableButNotTheOthers(t *testing.T) {
 	t.Parallel()
 	// Only the real one refuses to read a stream that is none.
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	ctx := context.Background()
 	s := store(t, rdb)
 	fill(t, s, 0, 100)

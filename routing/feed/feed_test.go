@@ -10,6 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -64,7 +65,7 @@ func TestFollowLoadsThenFollows(t *testing.T) {
 }
 
 func TestEmptyStoreLoadsAndItsFirstWriteIsNoSurprise(t *testing.T) {
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
 	s := store(t, rdb)
@@ -165,8 +166,8 @@ func TestTombstonesAreSweptFromTheTable(t *testing.T) {
 
 func TestConcurrentWritersEndInOneStory(t *testing.T) {
 	ctx := context.Background()
-	srv := startServer(t)
-	rdb := client(t, srv.addr)
+	srv := testenv.NewRedis(t)
+	rdb := client(t, srv.Addr())
 	s := store(t, rdb)
 	f, table := following(t, rdb, brisk)
 	const writers, numbers, rounds = 8, 20, 60
@@ -207,7 +208,7 @@ func TestConcurrentWritersEndInOneStory(t *testing.T) {
 // One increment at a time, each expecting what it has read: none may be lost.
 func TestExpectedRevisionsMakeEditsAtomic(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	n := legacy(nth(1))
 	n.CustomerAssignment = "0"
@@ -244,7 +245,7 @@ func TestExpectedRevisionsMakeEditsAtomic(t *testing.T) {
 }
 
 func TestBurstLongerThanOneRead(t *testing.T) {
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	f, table := following(t, rdb, brisk)
 	loaded(t, f)
@@ -276,14 +277,14 @@ func TestCluster(t *testing.T) {
 	t.Parallel()
 	srv := startNode(t)
 	ctx := context.Background()
-	node := client(t, srv.addr)
+	node := client(t, srv.Addr())
 	if err := node.ClusterAddSlotsRange(ctx, 0, 16383).Err(); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "the cluster is up", func() bool {
 		return node.Set(ctx, "probe", "1", 0).Err() == nil
 	})
-	rdb := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{srv.addr}})
+	rdb := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{srv.Addr()}})
 	defer rdb.Close()
 	s := store(t, rdb)
 	fill(t, s, 0, 1000)
@@ -304,7 +305,7 @@ func TestCluster(t *testing.T) {
 }
 
 func BenchmarkLoad100k(b *testing.B) {
-	rdb := client(b, startServer(b).addr)
+	rdb := client(b, testenv.NewRedis(b).Addr())
 	fill(b, store(b, rdb), 0, 100_000)
 	b.ResetTimer()
 	for range b.N {

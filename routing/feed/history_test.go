@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -58,7 +59,7 @@ func TestHistoryNamesEveryField(t *testing.T) {
 }
 
 func TestHistoryIsBounded(t *testing.T) {
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s, ctx, n := store(t, rdb), t.Context(), legacy(nth(0))
 	key := s.keys.history(Partition(n.PublicNumber))
 	for i := range 100 {
@@ -111,7 +112,7 @@ func TestHistoryShowsWritesOfEarlierReleases(t *testing.T) {
 }
 
 func TestHistoryIsRestoredOnce(t *testing.T) {
-	old, fresh, ctx := store(t, small(t)), store(t, client(t, startServer(t).addr)), t.Context()
+	old, fresh, ctx := store(t, small(t)), store(t, client(t, testenv.NewRedis(t).Addr())), t.Context()
 	n := legacy(nth(0))
 	put(t, old, n)
 	n.LegacyRoute = "other"
@@ -137,7 +138,7 @@ func TestHistoryIsRestoredOnce(t *testing.T) {
 }
 
 func TestGuard(t *testing.T) {
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	override := func(hours time.Duration) string {
 		return "legacy override=block override_reason=r override_author=a override_until=" + time.Now().Add(hours*time.Hour).UTC().Format(time.RFC3339)
 	}

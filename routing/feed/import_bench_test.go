@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -17,7 +18,7 @@ var usecForm = regexp.MustCompile(`cmdstat_evalsha:calls=(\d+),usec=(\d+)`)
 // says how much time of the store's own one row takes.
 func BenchmarkImport(b *testing.B) {
 	ctx := context.Background()
-	rdb := client(b, startServer(b).addr)
+	rdb := client(b, testenv.NewRedis(b).Addr())
 	s := store(b, rdb)
 	const rows = 20_000
 	for i := range b.N {
@@ -38,7 +39,7 @@ func BenchmarkImport(b *testing.B) {
 // each second.
 func BenchmarkChangeVisible(b *testing.B) {
 	ctx, cancel := context.WithCancel(context.Background())
-	rdb := client(b, startServer(b).addr)
+	rdb := client(b, testenv.NewRedis(b).Addr())
 	s := store(b, rdb)
 	fill(b, s, 0, 10_000)
 	f, table := following(b, rdb, Options{})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -292,7 +293,7 @@ func TestImportSaysThatTheStoreIsAway(t *testing.T) {
 
 func TestImportStopsAtAFullStore(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t, "--maxmemory-policy", "noeviction").addr)
+	rdb := client(t, testenv.NewRedis(t, "--maxmemory-policy", "noeviction").Addr())
 	s := store(t, rdb)
 	fill(t, s, 0, 10)
 	rdb.ConfigSet(ctx, "maxmemory", "1")
@@ -309,7 +310,7 @@ func TestImportStopsAtAFullStore(t *testing.T) {
 
 func TestImportOutlivesAFlushedScriptCache(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s := store(t, rdb)
 	im := &importer{store: s, verb: "put"}
 	file := rows(t, "n.csv", "public_number,routing_authority\n+12025550143,legacy\n+12025550144,legacy\n")
@@ -329,7 +330,7 @@ func BenchmarkImport100k(b *testing.B) {
 	for i := range 100_000 {
 		fmt.Fprintf(&text, "%s,legacy,draft\n", nth(i))
 	}
-	rdb := client(b, startServer(b).addr)
+	rdb := client(b, testenv.NewRedis(b).Addr())
 	s := store(b, rdb)
 	for range b.N {
 		rdb.FlushAll(context.Background())

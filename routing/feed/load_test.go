@@ -10,6 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -102,10 +103,10 @@ func TestLikesAreBounded(t *testing.T) {
 // kinds, deletions, and keys that are no records.
 func TestLoadTakesEveryKindOfRecord(t *testing.T) {
 	t.Parallel()
-	srv := startServer(t)
+	srv := testenv.NewRedis(t)
 	for _, protocol := range []int{2, 3} {
 		ctx := context.Background()
-		rdb := redis.NewClient(&redis.Options{Addr: srv.addr, Protocol: protocol})
+		rdb := redis.NewClient(&redis.Options{Addr: srv.Addr(), Protocol: protocol})
 		defer rdb.Close()
 		if err := rdb.FlushAll(ctx).Err(); err != nil {
 			t.Fatal(err)

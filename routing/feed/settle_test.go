@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -75,8 +76,8 @@ func TestAdvanceTakesLegalStepsOnly(t *testing.T) {
 // What was settled is counted on the replicas, and a replica that is not there is
 // not waited for.
 func TestSpreadCountsReplicas(t *testing.T) {
-	master := startServer(t)
-	rdb := client(t, master.addr)
+	master := testenv.NewRedis(t)
+	rdb := client(t, master.Addr())
 	s := store(t, rdb)
 	n := routing.Number{PublicNumber: number(t, "+12025550143"), NumberType: routing.Local, RoutingAuthority: routing.Legacy}
 	put(t, s, n)

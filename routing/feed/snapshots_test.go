@@ -13,6 +13,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
@@ -61,7 +62,7 @@ func snapshotsIn(o Options) int {
 
 func TestARestartGoesOnFromTheSnapshot(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s, o := store(t, rdb), kept(t)
 	fill(t, s, 0, 3000)
 	if _, err := s.Delete(ctx, "", nth(5), Any); err != nil {
@@ -105,15 +106,15 @@ func TestARestartGoesOnFromTheSnapshot(t *testing.T) {
 // the snapshot, and once the age says so unknown numbers go elsewhere.
 func TestAStartWithoutTheStore(t *testing.T) {
 	t.Parallel()
-	server := startServer(t)
-	rdb := client(t, server.addr)
+	server := testenv.NewRedis(t)
+	rdb := client(t, server.Addr())
 	s, o := store(t, rdb), kept(t)
 	fill(t, s, 0, 500)
 	first := begin(t, rdb, o)
 	loaded(t, first.Feed)
 	first.end()
 	was := first.FreshAt()
-	server.stop()
+	server.Kill()
 	time.Sleep(300 * time.Millisecond)
 
 	second := begin(t, rdb, o)
@@ -140,7 +141,7 @@ func TestAStartWithoutTheStore(t *testing.T) {
 	}
 	eventually(t, "the store is said to be away", func() bool { return second.Stats().Away != nil })
 
-	server.start() // empty: another incarnation
+	server.Start(t) // empty: another incarnation
 	fill(t, s, 500, 10)
 	loaded(t, second.Feed)
 	eventually(t, "what was written while it loaded is there", func() bool { return second.table.Len() == 510 })
@@ -159,7 +160,7 @@ func TestAStartWithoutTheStore(t *testing.T) {
 // nothing else.
 func TestASnapshotBehindATrim(t *testing.T) {
 	ctx := context.Background()
-	rdb := client(t, startServer(t).addr)
+	rdb := client(t, testenv.NewRedis(t).Addr())
 	s, o := store(t, rdb), kept(t)
 	fill(t, s, 0, 500)
 	first := begin(t, rdb, o)

@@ -10,13 +10,14 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 )
 
 // both runs a test of the script against the small redis and the real one.
 func both(t *testing.T, run func(t *testing.T, rdb *redis.Client)) {
 	t.Run("small", func(t *testing.T) { run(t, small(t)) })
-	t.Run("real", func(t *testing.T) { run(t, client(t, startServer(t).addr)) })
+	t.Run("real", func(t *testing.T) { run(t, client(t, testenv.NewRedis(t).Addr())) })
 }
 
 func TestPutWritesRecordStreamAndMetaTogether(t *testing.T) {
@@ -346,7 +347,7 @@ func TestNothingUnfitReachesAKeyOrARecord(t *testing.T) {
 }
 
 func TestPartitionIsThatOfRedisCluster(t *testing.T) {
-	rdb := client(t, startServer(t, "--cluster-enabled", "yes").addr)
+	rdb := client(t, testenv.NewRedis(t, "--cluster-enabled", "yes").Addr())
 	for i := range 200 {
 		n := nth(i * 7919)
 		slot, err := rdb.ClusterKeySlot(context.Background(), n.String()).Result()

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // cut ends all connections of clients, as a network does that finds another way.
@@ -25,24 +27,24 @@ func cut(t *testing.T, at *redis.Client) {
 func TestMasterThatWasSucceededIsNotBelieved(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	a := startServer(t)
-	atA := client(t, a.addr)
+	a := testenv.NewRedis(t)
+	atA := client(t, a.Addr())
 	fill(t, store(t, atA), 0, 100)
 	b := replicaOf(t, a)
-	atB := client(t, b.addr)
+	atB := client(t, b.Addr())
 	to := new(atomic.Pointer[string])
-	to.Store(&a.addr)
+	to.Store(new(a.Addr()))
 	f, table := following(t, turnstile(t, to), brisk)
 	loaded(t, f)
 
 	if err := atB.Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
 		t.Fatal(err)
 	}
-	to.Store(&b.addr)
+	to.Store(new(b.Addr()))
 	cut(t, atA)
 	eventually(t, "the new master is followed", func() bool { return f.Stats().Histories == 1 && f.Age() < 500*time.Millisecond })
 
-	to.Store(&a.addr)
+	to.Store(new(a.Addr()))
 	cut(t, atB)
 	var succeeded *SucceededError
 	eventually(t, "it says what is wrong", func() bool { return errors.As(f.Stats().Away, &succeeded) })
@@ -56,7 +58,7 @@ func TestMasterThatWasSucceededIsNotBelieved(t *testing.T) {
 		t.Error("a write that only the old master has is believed")
 	}
 
-	to.Store(&b.addr)
+	to.Store(new(b.Addr()))
 	eventually(t, "the right one is followed again", func() bool { return f.Age() < 500*time.Millisecond && f.Stats().Away == nil })
 	n := legacy(nth(5))
 	n.LegacyRoute = "after"
@@ -69,11 +71,11 @@ func TestMasterThatWasSucceededIsNotBelieved(t *testing.T) {
 func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	a := startServer(t)
-	fill(t, store(t, client(t, a.addr)), 0, 100)
+	a := testenv.NewRedis(t)
+	fill(t, store(t, client(t, a.Addr())), 0, 100)
 	b := replicaOf(t, a)
-	atB := client(t, b.addr)
-	sentinel := startSentinel(t, a)
+	atB := client(t, b.Addr())
+	sentinel := testenv.Sentinel(t, a)
 	rdb := redis.NewUniversalClient(&redis.UniversalOptions{MasterName: "numbers", Addrs: []string{sentinel},
 		DialTimeout: time.Second, ReadTimeout: time.Second, MaxRetries: 1}).(*redis.Client)
 	t.Cleanup(func() { _ = rdb.Close() })
@@ -81,7 +83,7 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	o.Patience = 10 * time.Second // a slow answer is not to be the reason
 	f, table := following(t, rdb, o)
 	loaded(t, f)
-	put(t, store(t, client(t, a.addr)), legacy(nth(100)))
+	put(t, store(t, client(t, a.Addr())), legacy(nth(100)))
 	eventually(t, "the first master is followed", holds(table, legacy(nth(100))))
 	visit := newSource(rdb, o)
 	defer visit.close()
@@ -98,20 +100,20 @@ func TestOldMasterIsLeftWhenSentinelNamesAnother(t *testing.T) {
 	if err := atB.Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
 		t.Fatal(err)
 	}
-	if err := atSentinel.Do(ctx, "SENTINEL", "MONITOR", "numbers", "127.0.0.1", fmt.Sprint(b.port), "1").Err(); err != nil {
+	if err := atSentinel.Do(ctx, "SENTINEL", "MONITOR", "numbers", "127.0.0.1", fmt.Sprint(b.Port), "1").Err(); err != nil {
 		t.Fatal(err)
 	}
 	n := legacy(nth(5))
 	n.LegacyRoute = "after"
 	put(t, store(t, atB), n)
 	eventually(t, "the new master is followed", holds(table, n))
-	if readRole(client(t, a.addr).Info(ctx, "replication").Val()).isReplica {
+	if readRole(client(t, a.Addr()).Info(ctx, "replication").Val()).isReplica {
 		t.Fatal("the old master was demoted: this proves nothing")
 	}
 	if _, moved := errors.AsType[*MovedError](visit.rdb.Ping(ctx).Err()); !moved {
 		t.Error("the second connection of a visit goes to another master than the first")
 	}
-	if log.count("Sentinel reports that the Redis master is "+b.addr) != 1 {
+	if log.count("Sentinel reports that the Redis master is "+b.Addr()) != 1 {
 		t.Errorf("it was left for another reason:\n%s", log.buf.String())
 	}
 	eventually(t, "and the table is fresh", func() bool { return f.Age() < 500*time.Millisecond && f.Stats().Histories == 1 })

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/redis/go-redis/v9"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // pieces is a wire on which text arrives so many bytes at a time, and then ends.
@@ -85,8 +87,8 @@ func TestAnswersToScanThatAreNone(t *testing.T) {
 // ends with everything: nothing is missing and nothing is taken for lost.
 func TestLoadOutlivesItsConnections(t *testing.T) {
 	t.Parallel()
-	srv, ctx := startServer(t), context.Background()
-	rdb := client(t, srv.addr)
+	srv, ctx := testenv.NewRedis(t), context.Background()
+	rdb := client(t, srv.Addr())
 	const count = 20_000
 	fill(t, store(t, rdb), 0, count)
 	f, table := following(t, rdb, brisk)

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 func openLog(t *testing.T, o LogOptions) *Log {
@@ -225,6 +227,7 @@ func TestLogOnAReallyFullDisk(t *testing.T) {
 		fillWithRecords(t, dir)
 		return
 	}
+	testenv.Need(t, "unshare", "sh", "mount")
 	how := "-m"
 	if os.Getuid() != 0 {
 		how = "-rm" // root in a user namespace of its own

@@ -4,13 +4,9 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -20,6 +16,7 @@ import (
 	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/runner"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -41,15 +38,9 @@ type fleet struct {
 }
 
 func newFleet(t *testing.T) *fleet {
-	dir, err := os.MkdirTemp("", "redis") // t.TempDir is too long for a socket
-	must(t, err)
-	socket := filepath.Join(dir, "socket")
-	cmd := exec.Command("redis-server", "--port", "0", "--unixsocket", socket, "--save", "", "--dir", dir)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	must(t, cmd.Start())
-	f := &fleet{t: t, rdb: redis.NewClient(&redis.Options{Network: "unix", Addr: socket})}
-	t.Cleanup(func() { _, _, _, _ = f.rdb.Close(), cmd.Process.Kill(), cmd.Wait(), os.RemoveAll(dir) })
-	eventually(t, "redis-server to listen", func() bool { _, err := os.Stat(socket); return err == nil })
+	f := &fleet{t: t, rdb: testenv.NewRedis(t).Client()}
+	t.Cleanup(func() { _ = f.rdb.Close() })
+	var err error
 	f.chain, err = ledger.New(f.rdb, "test", ledger.Options{})
 	must(t, err)
 	_, _, err = f.chain.Init(t.Context(), 1, "test")

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 	"pgregory.net/rapid"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/records"
 )
 
@@ -343,6 +344,7 @@ func TestReallyFullDisk(t *testing.T) {
 		fillDisk(t, dir)
 		return
 	}
+	testenv.Need(t, "unshare", "sh", "mount")
 	how := "-m"
 	if os.Getuid() != 0 {
 		how = "-rm" // root in a user namespace of its own

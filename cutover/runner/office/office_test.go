@@ -5,12 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
-	"os/exec"
-	"strconv"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -23,6 +19,7 @@ import (
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 	"github.com/speakops/sipedge/cutover/runner"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/sipedge/admin"
@@ -50,25 +47,9 @@ type fixture struct {
 	stop   func() // what the office does by itself, where a test may end it
 }
 
-func redisServer(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	port := l.Addr().(*net.TCPAddr).Port
-	_ = l.Close()
-	cmd := exec.Command("redis-server", "--bind", "127.0.0.1", "--port", strconv.Itoa(port), "--save", "", "--dir", t.TempDir())
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if err := cmd.Start(); err != nil {
-		t.Fatalf("redis-server: %v; ./integration/test installs it", err)
-	}
-	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
-	return "127.0.0.1:" + strconv.Itoa(port)
-}
-
 // newFixture starts a lone edge with ten numbers; its office is not run yet.
 func newFixture(t *testing.T) *fixture {
-	rdb := redis.NewClient(&redis.Options{Addr: redisServer(t)})
+	rdb := redis.NewClient(&redis.Options{Addr: testenv.NewRedis(t).Addr()})
 	t.Cleanup(func() { _ = rdb.Close() })
 	chain, err := ledger.New(rdb, "speakops", ledger.Options{})
 	if err != nil {

@@ -9,6 +9,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // Process is one program of the site. Its output goes to a file, it dies with
@@ -46,7 +48,8 @@ func Start(name, dir string, env []string, argv ...string) (*Process, error) {
 	defer log.Close()
 	p := &Process{Name: name, Log: log.Name(), cmd: exec.Command(argv[0], argv[1:]...), done: make(chan struct{})}
 	p.cmd.Dir, p.cmd.Stdout, p.cmd.Stderr, p.cmd.Env = dir, log, log, append(os.Environ(), env...)
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
+	p.cmd.SysProcAttr = testenv.DieWithParent()
+	p.cmd.SysProcAttr.Setpgid = true
 	started := make(chan error)
 	starter() <- func() { started <- p.cmd.Start() }
 	if err := <-started; err != nil {

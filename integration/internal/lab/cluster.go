@@ -28,7 +28,7 @@ func RedisCluster(t testing.TB) []*Redis {
 		first := nodes[0].Client()
 		defer first.Close()
 		if i > 0 {
-			if err := first.Do(ctx, "CLUSTER", "MEET", nodes[i].place.host(), nodes[i].Port, bus).Err(); err != nil {
+			if err := first.Do(ctx, "CLUSTER", "MEET", "127.0.0.1", nodes[i].Port, bus).Err(); err != nil {
 				t.Fatal(err)
 			}
 		}

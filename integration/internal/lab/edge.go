@@ -62,7 +62,7 @@ func (e *Edge) UntilReady() {
 	e.lab.T.Helper()
 	Until(e.lab.T, 60*time.Second, "the edge to be ready", func() bool {
 		if e.Ended() {
-			e.lab.T.Fatalf("lab: sipedge serve ended: %v\n%s", e.err, e.Text())
+			e.lab.T.Fatalf("lab: sipedge serve ended:\n%s", e.Text())
 		}
 		code, _ := e.Get("/readyz")
 		return code == http.StatusOK
@@ -73,7 +73,7 @@ var client = &http.Client{Timeout: 3 * time.Second}
 
 // Get asks the admin listener; code 0 means that nobody answered.
 func (e *Edge) Get(path string) (code int, body string) {
-	resp, err := client.Get(fmt.Sprintf("http://%s:%d%s", e.lab.Place.host(), e.lab.ports["8080"], path))
+	resp, err := client.Get(fmt.Sprintf("http://%s:%d%s", e.lab.Place.Address(), e.lab.ports["8080"], path))
 	if err != nil {
 		return 0, err.Error()
 	}

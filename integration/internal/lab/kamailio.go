@@ -14,6 +14,7 @@ import (
 // given UDP port of 127.0.0.1 is bound.
 func Kamailio(t testing.TB, config string, port int) *Process {
 	t.Helper()
+	Need(t, "kamailio")
 	dir := t.TempDir()
 	file := filepath.Join(dir, "kamailio.cfg")
 	if err := os.WriteFile(file, []byte(config), 0o644); err != nil {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // Sipp is one running SIPp.
@@ -57,10 +59,11 @@ func (l *Lab) CallAt(ip, scenario string, args ...string) *Sipp {
 // scenario went as written, and within 40 s unless args say otherwise.
 func (l *Lab) sipp(name, scenario string, port int, args ...string) *Sipp {
 	l.T.Helper()
+	Need(l.T, "sipp")
 	base := l.file(fmt.Sprintf("%02d-%s-%s", l.runs.Add(1), name, scenario))
 	s := &Sipp{lab: l, Stats: base + ".csv", Trace: base + ".messages", Log: base + ".calls", Err: base + ".err"}
 	// SIPp looks for its control and media ports from here on, upwards.
-	aside := freePorts(l.T, 12)
+	aside := testenv.Ports(l.T, 12)
 	argv := []string{"sipp", "-sf", filepath.Join(Root(), "integration", "sipp", scenario+".xml"), "-p", strconv.Itoa(port),
 		"-cp", strconv.Itoa(aside), "-mp", strconv.Itoa(aside + 2), "-nostdin",
 		"-trace_stat", "-stf", s.Stats, "-fd", "1", "-trace_err", "-error_file", s.Err, "-trace_logs", "-log_file", s.Log}

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // Softphone is one running baresip: SIP, SDP, SRTP and DTLS of people who have
@@ -35,7 +37,7 @@ func (l *Lab) SoftphoneFor(tone time.Duration, port int, user, encryption string
 		encryption = ";mediaenc=" + encryption
 	}
 	dir := l.file(fmt.Sprintf("%02d-baresip", l.runs.Add(1)))
-	media := freePorts(l.T, 12)
+	media := testenv.Ports(l.T, 12)
 	for name, text := range map[string]string{
 		"tone.wav": string(wav(hertz, tone)),
 		"contacts": "",

@@ -107,8 +107,10 @@ func (r *reader) take(e event) {
 			r.pkg(e, mine)
 			return
 		}
+		said := r.said[key]
 		delete(r.said, key)
 		if e.Action == "skip" {
+			fmt.Fprintf(r.out, "SKIPPED %s\n%s", key, strings.Join(said, ""))
 			mine.skipped++
 			r.all.skipped++
 			return
@@ -174,8 +176,9 @@ func total(file string, out io.Writer) error {
 		}
 		sum.passed, sum.failed, sum.skipped = sum.passed+c.passed, sum.failed+c.failed, sum.skipped+c.skipped
 	}
-	if sum.skipped > 0 {
-		fmt.Fprintf(out, "(%d skipped)\n", sum.skipped)
+	if sum.skipped > 0 { // the script installs every program that a test needs
+		fmt.Fprintf(out, "(%d skipped, which counts as failed)\n", sum.skipped)
+		sum.failed += sum.skipped
 	}
 	fmt.Fprintf(out, "%d passed, %d failed\n", sum.passed, sum.failed)
 	if sum.failed > 0 || sum.passed == 0 {

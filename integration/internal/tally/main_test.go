@@ -28,7 +28,7 @@ func TestCountsAreAddedUp(t *testing.T) {
 	if err := run([]string{file}, strings.NewReader(good), &out); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := out.String(), "ok     p 2 passed, 1 skipped (1.5 s)\n"; got != want {
+	if got, want := out.String(), "SKIPPED p TestS\nok     p 2 passed, 1 skipped (1.5 s)\n"; got != want {
 		t.Errorf("a good run prints %q, want %q", got, want)
 	}
 	if err := run([]string{"total", file}, nil, &out); err != nil {
@@ -47,7 +47,7 @@ func TestCountsAreAddedUp(t *testing.T) {
 	if err := run([]string{"total", file}, nil, &out); !errors.Is(err, errFailed) {
 		t.Errorf("total gives %v, want %v", err, errFailed)
 	}
-	if got, want := out.String(), "(1 skipped)\n2 passed, 2 failed\n"; got != want {
+	if got, want := out.String(), "(1 skipped, which counts as failed)\n2 passed, 3 failed\n"; got != want {
 		t.Errorf("total prints %q, want %q", got, want)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/observe/ladder"
 	"github.com/speakops/sipedge/sipedge/records"
 	"github.com/speakops/sipedge/sipedge/transport"
@@ -54,11 +55,7 @@ func run(t *testing.T, o Options) *Sender {
 // What is sent is read by sngrep, a Homer agent that is not ours, which writes
 // it down as a capture; what that says is asked of tshark.
 func TestHEPIsReadBySngrep(t *testing.T) {
-	for _, tool := range []string{"sngrep", "tshark"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Fatalf("%s is needed: apt-get install %s", tool, tool)
-		}
-	}
+	testenv.Need(t, "sngrep", "tshark")
 	port := freePort(t)
 	file := filepath.Join(t.TempDir(), "seen.pcap")
 	homer := exec.Command("sngrep", "-F", "-N", "-q", "-L", fmt.Sprintf("udp:127.0.0.1:%d", port), "-O", file)

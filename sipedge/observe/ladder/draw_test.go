@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/transport"
 )
 
@@ -108,10 +109,8 @@ func TestLadderAsJSON(t *testing.T) {
 
 // What the capture says is asked of Wireshark's own dissector.
 func TestPcapInWireshark(t *testing.T) {
-	tshark, err := exec.LookPath("tshark")
-	if err != nil {
-		t.Fatal("tshark is needed: apt-get install tshark")
-	}
+	const tshark = "tshark"
+	testenv.Need(t, tshark)
 	l, _ := oneCall().Find("12345678")
 	file := filepath.Join(t.TempDir(), "call.pcapng")
 	f, err := os.Create(file)
