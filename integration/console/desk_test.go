@@ -163,11 +163,13 @@ func TestPartialPortFromSpreadsheetToFlip(t *testing.T) {
 	customer.reloadUntil("finishing your transfer")
 	anna.goTo(orderPage)
 	anna.press("Record activation")
-	link := informed("complete", "Riverside", "Your transfer is complete")
+	link := informed("complete", "(312) 555-0171", "Your transfer is complete")
 
-	anna.goTo(orderPage)
-	for _, event := range []string{"created the order", "recorded a rejection: PIN mismatch", "resent the message", "recorded the FOC date", "ops-bo approved", "flipped", "recorded the activation"} {
-		anna.shows(event)
+	for _, path := range []string{orderPage + "?history=all", orderPage} {
+		anna.reloadsUntil(path, "Calls flipped")
+		for _, event := range []string{"created the order", "recorded a rejection: PIN mismatch", "resent the message", "recorded the FOC date", "ops-bo approved", "recorded the activation"} {
+			anna.shows(event)
+		}
 	}
 	anna.shots("order-settled")
 	anna.press("Revoke link")

@@ -141,7 +141,7 @@ func (k *desk) exceptionsComeFirst() {
 		b.until("the exceptions lead "+path, `[...document.querySelectorAll(".work tbody .tag")].slice(0, 2).map((tag) => tag.textContent + " " + tag.className).join() === "Jeopardy tag bad,Rejected tag bad"`)
 		b.judge(name)
 	}
-	b.until("no cell wraps", `[...document.querySelectorAll(".work tbody tr")].every((row) => row.offsetHeight < 45)`)
+	b.until("only a long reason wraps", `[...document.querySelectorAll(".work tbody tr:not(.urgent)")].every((row) => row.offsetHeight < 45)`)
 	b.click(".c-customer a")
 	b.until("the queue is sorted by customer", `location.search.includes("sort=customer") && document.querySelector("tbody th").textContent === "Harbor Law Aurora"`)
 	b.goTo("/console/orders?search=(312)+555-1071")

@@ -146,8 +146,12 @@ func detailsText(d *entryDetail) string {
 	for _, l := range d.Documents {
 		parts = append(parts, "added the document “"+l.Name+"”")
 	}
+	var services []string
 	for _, s := range d.Services {
-		parts = append(parts, "marked "+serviceNames[s.Service]+" as "+strings.ToLower(serviceLabel(s.State)))
+		services = append(services, serviceNames[s.Service]+" ("+strings.ToLower(serviceLabel(s.State))+")")
+	}
+	if services != nil {
+		parts = append(parts, "updated "+strings.Join(services, ", "))
 	}
 	if len(d.Comments) > 0 {
 		parts = append(parts, commented)
@@ -175,9 +179,14 @@ func (c *Console) activity(v *visit, o *admin.Order) (rows []pastRow, truncated 
 	var entries []admin.JournalEntry
 	if v.value("history") == "all" {
 		c.patient(v)
-		entries, err = orderEntries(v, o.Order)
+		if entries, err = scanJournal(v, "order="+o.Order); err == nil && len(cutoversIn(entries)) > 0 {
+			entries, err = scanJournal(v, "order="+o.Order+"|cutover="+strings.Join(cutoversIn(entries), ","))
+		}
 	} else if past, readErr := c.past.read(v.ctx(), c.as(watcher, readWithin)); readErr == nil {
-		entries = past(func(e *admin.JournalEntry) bool { return e.Order == o.Order })
+		cutovers := cutoversIn(past(func(e *admin.JournalEntry) bool { return e.Order == o.Order }))
+		entries = past(func(e *admin.JournalEntry) bool {
+			return e.Order == o.Order || e.Order == "" && slices.Contains(cutovers, e.Cutover)
+		})
 		truncated = !slices.ContainsFunc(entries, func(e admin.JournalEntry) bool { return createsOrder(&e) })
 	} else {
 		truncated = true
@@ -197,9 +206,20 @@ func (c *Console) activity(v *visit, o *admin.Order) (rows []pastRow, truncated 
 	return rows, truncated, err
 }
 
-// orderEntries scans the whole journal for the entries of an order.
-func orderEntries(v *visit, id string) (entries []admin.JournalEntry, err error) {
-	query := url.Values{"filter": {"order=" + id}, "limit": {"1000"}}
+// cutoversIn returns the cutovers that entries name. What the edges observe, such as a flip, names
+// only its cutover and not the order.
+func cutoversIn(entries []admin.JournalEntry) (ids []string) {
+	for i := range entries {
+		if id := entries[i].Cutover; id != "" && !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// scanJournal returns the entries of the whole journal that match a filter.
+func scanJournal(v *visit, filter string) (entries []admin.JournalEntry, err error) {
+	query := url.Values{"filter": {filter}, "limit": {"1000"}}
 	for {
 		var page admin.JournalPage
 		if err := v.api.Get(v.ctx(), "/v1/journal", query, &page); err != nil {

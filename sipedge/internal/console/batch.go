@@ -168,7 +168,7 @@ func (p *batchPage) preview(v *visit, text batchText) (err error) {
 	case arms && p.Action == "request":
 		p.Title, p.Lead, text.button = "Arm", "Each cutover is checked, rehearsed on every edge, and armed.", "Arm %s"
 	case arms:
-		p.Lead, text.button = "Your approval arms these cutovers. "+p.Lead, "Approve and arm %s"
+		p.Lead, text.button = "Your approval arms exactly these plans. They then flip automatically.", "Approve and arm %s"
 	case p.Action == "rollback" && p.Blocked != nil && v.may(admin.Approver):
 		p.ApproveRollback = batchPath("approve_rollback") + "?" + url.Values{"cutover": p.Cutovers, "back": {p.Back}}.Encode()
 	}

@@ -112,6 +112,11 @@ func tellAll(n *night, zone *time.Location) *cutoverPage {
 		State: stateOf(c), Alone: n.Calls.Alone, now: now, drawn: &drawn{},
 		Sides: b.Calls, Alarms: b.Alarms, Todo: checklist(n, b.Todo, clk), Exceptions: exceptionTexts(o, clk), Sentence: b.Sentence, Watched: b.Watched, Accepted: b.Accepted, Late: b.Late,
 	}
+	for _, bits := range append([][]bit{p.Sentence}, p.Accepted...) { // they quote lint findings
+		for i := range bits {
+			bits[i].Text = clk.localize(bits[i].Text)
+		}
+	}
 	for _, text := range b.Caveats {
 		p.Accepted = append(p.Accepted, []bit{brief.Strong("warn", "%s", text)})
 	}

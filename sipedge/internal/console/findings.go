@@ -21,6 +21,14 @@ var findingFixes = map[string]string{
 	"billing_number_in_partial": "edit", "billing_number_left_behind": "edit", "siblings_left_behind": "edit", "block_with_holes": "edit",
 }
 
+// findingAdvice replaces advice that names a command or a flag.
+var findingAdvice = map[string]string{
+	"billing_number_in_partial":  "Enter a new BTN, or remove the BTN from the order.",
+	"billing_number_left_behind": "Add the BTN to the order, unless it is not a working number.",
+	"siblings_left_behind":       "Add them to the order, or make it a partial port.",
+	"no_rollback_plan":           "Agree on both with the approver, and note them as your reason when you accept this warning.",
+}
+
 // newFindingRow formats a finding. If order is not empty, a link to its form replaces the advice
 // to run a command.
 func newFindingRow(f *admin.Finding, order string, clk clock) findingRow {
@@ -29,8 +37,8 @@ func newFindingRow(f *admin.Finding, order string, clk clock) findingRow {
 		r.Class = "warn"
 	}
 	form := findForm(findingFixes[f.Name])
-	if form != nil && strings.Contains(r.Do, "cutoverctl ") {
-		r.Do = ""
+	if advice := findingAdvice[f.Name]; advice != "" || form != nil && strings.Contains(r.Do, "cutoverctl ") {
+		r.Do = advice
 	}
 	if form != nil && order != "" {
 		r.Fix = formStep(order, form.name, form.title)

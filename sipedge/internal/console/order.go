@@ -187,13 +187,13 @@ func progressOf(o *orderData, cutover *admin.Cutover, clk clock) []milestone {
 	switch doc.Kind {
 	case order.PortOut:
 		request := cmp.Or(o.view.PortOut, &admin.PortOut{State: "released"})
-		add("Requested", true, "")
+		add("Request", true, "")
 		if request.State == "refused" {
 			add("Rejected", true, brief.Upper(brief.Plain(request.Reason)))
 			return line
 		}
-		add("Released", request.State == "released" || request.State == "lapsed", "")
-		add("Ported out", state == routing.PortedOut, "")
+		add("Release", request.State == "released" || request.State == "lapsed", "")
+		add("Port-out", state == routing.PortedOut, "")
 	case order.PortIn:
 		arrived := state.ComesToUs()
 		submitted := !slices.Contains([]routing.PortingState{routing.NoPort, routing.Draft, routing.Validating, routing.LOAReady}, state)
@@ -207,12 +207,12 @@ func progressOf(o *orderData, cutover *admin.Cutover, clk clock) []milestone {
 		if o.view.Due != nil {
 			due = clk.date(*o.view.Due)
 		}
-		add("LOA signed", doc.LOA != nil, signed)
-		add("Submitted", submitted, "")
+		add("LOA", doc.LOA != nil, signed)
+		add("Submission", submitted, "")
 		add("FOC date", doc.FOC != nil && state != routing.Rejected && state != routing.ROCDeclined, due)
-		add("Armed", arrived || phase == "armed" || phase == "flipped", "")
-		add("Flipped", arrived && phase != "rolled_back" || phase == "flipped", "")
-		add("Settled", state == routing.Settled, "")
+		add("Approval", arrived || phase == "armed" || phase == "flipped", "")
+		add("Cutover", arrived && phase != "rolled_back" || phase == "flipped", "")
+		add("Settlement", state == routing.Settled, "")
 	}
 	if i := slices.IndexFunc(line, func(m milestone) bool { return m.Class == "" }); i >= 0 {
 		switch n := len(o.view.Exceptions); {

@@ -49,10 +49,10 @@ func detailRows(o *orderData, clk clock) (rows []detailRow) {
 	view, d := &o.view, o.view.Details
 	add("Order ID", view.Order, "")
 	if view.Due != nil {
-		add("FOC date", clk.both(*view.Due, view.Zone), "")
+		rows = append(rows, detailRow{"FOC date", []bit{{Text: clk.at(*view.Due)}}, clk.inOrderZone(*view.Due, view.Zone)})
 	}
 	if loa := o.doc.LOA; loa != nil {
-		add("LOA", strings.TrimSuffix("Signed "+loa.Signed.UTC().Format("Jan 2, 2006")+" by "+loa.Signer, " by "), "")
+		rows = append(rows, detailRow{"LOA", []bit{{Text: "Signed " + loa.Signed.UTC().Format("Jan 2, 2006")}}, loa.Signer})
 	}
 	add("Validation", strings.TrimSuffix(brief.Upper(brief.Plain(view.Validation))+": "+o.doc.Validation.Detail, ": "), "")
 	add("BTN", phoneOf(o.doc.BillingNumber), "")

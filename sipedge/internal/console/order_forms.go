@@ -192,7 +192,7 @@ var eventForms = []orderForm{{
 	exceptionForm("jeopardy", "jeopardy", order.JeopardyOf, "The FOC date is at risk. This cancels an armed cutover."),
 	exceptionForm("conflict", "conflict", order.ConflictOf, "The port is disputed at the NPAC. This cancels an armed cutover."),
 	{
-		name: "clear", title: "Resolve exception", button: "Resolve", help: "The cutover must then be armed again.",
+		name: "clear", title: "Resolve exception", button: "Resolve", help: "Record how it was resolved. The cutover then needs to be armed again.",
 		applies: func(o *orderData) bool { return clearable(o) != nil },
 		fields: func(o *orderData, _ clock) []field {
 			return []field{required("reason", "Resolution", ""), choice("kind", "Exception", "", clearable(o)...), sideField("Cleared by")}
