@@ -97,7 +97,7 @@ func updateFlipImage(t *testing.T, d *demo) {
 func withoutNews(t *testing.T, d *demo) {
 	b := d.open(t, 800)
 	b.login(d.tokens["ops-anna"])
-	b.press("Watch")
+	b.click(".c-status a")
 	b.shows("Flipped")
 	if err := d.run.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)

@@ -30,7 +30,7 @@ func TestADeadSideTurnsThePageRed(t *testing.T) {
 	d := startDemo(t, 1, 20*time.Second, "--dark", "10s")
 	b := d.open(t, 1400)
 	b.login(d.tokens["ops-anna"])
-	b.press("Watch")
+	b.click(".c-status a")
 	b.shows("since the flip: ")
 	evaluate[bool](b, `new MutationObserver(() => { if (!window.red && document.querySelector(".card.alarm")) window.red = Date.now() }).observe(document.querySelector("#top"), {subtree: true, childList: true, attributes: true})
 		|| !document.querySelector(".card.alarm")`)
