@@ -63,7 +63,7 @@ func (b *browser) judge(name string) {
 	look("dark", fmt.Sprintf(findings, colourOnes))
 	b.scheme("light")
 	width := evaluate[int64](b, "innerWidth")
-	for _, wide := range []int64{380, 1200, width} {
+	for _, wide := range []int64{380, 1280, width} {
 		b.do(chromedp.EmulateViewport(wide, 900))
 		if found := evaluate[string](b, clipped); found != "" {
 			b.t.Errorf("%s is clipped at %d px: %s", name, wide, found)
