@@ -21,7 +21,7 @@ func TestPlanFromAList(t *testing.T) {
 	const rest = "plan --dry-run --order o --losing north --gaining speakops --customer acme --from"
 	for _, c := range []struct{ text, args, numbers, says string }{
 		{"+12025550110\n+12025550111\n", "", `"numbers":["+12025550110","+12025550111"]`, ""},
-		{"Account;Phone Number;BTN\n1;(202) 555-0110;202-555-0100\n", "--country US", `"billing_number":"+12025550100"`, "left out: Account"},
+		{"Account;Phone Number;BTN\n1;(202) 555-0110;202-555-0100\n", "--country US", `"billing_number":"+12025550100"`, "ignored: Account"},
 		{"Phone Number;BTN\n+12025550110;+12025550100\n", "--btn +12025550199", `"billing_number":"+12025550199"`, ""},
 		{"+12025550110 - +12025550111\n", "--numbers 202-555-0100 --country US", `"numbers":["+12025550100","+12025550110","+12025550111"]`, ""},
 	} {
@@ -33,8 +33,8 @@ func TestPlanFromAList(t *testing.T) {
 	for text, says := range map[string]string{
 		"":                    "found an empty file",
 		"Phone Number\n":      "contains no numbers",
-		"(202) 555-0110\n":    "of which country",
-		"number\n1.20256E+10": "its last digits are lost",
+		"(202) 555-0110\n":    "add a country such as --country US",
+		"number\n1.20256E+10": "rounded or hid its last digits",
 		"+12025500000 - +12025599999\n+13035550140\n": "too many numbers",
 	} {
 		if _, errs := do("anna", exitUsage, rest, list("list", text)); !strings.Contains(errs, says) {

@@ -218,7 +218,7 @@ func TestDevHangsUpOnCtrlC(t *testing.T) {
 	if r := <-ended; r.Code != 200 {
 		t.Errorf("%+v", r)
 	}
-	out.shows(t, `ended\n +answered by speakops-a .*\shung up by the callee`)
+	out.shows(t, `ended\n +answered by speakops-a .*\shung\s+up\s+by\s+the\s+callee`)
 }
 
 // What a newcomer sees: two people arm an order of ten numbers, which three edges
@@ -253,7 +253,7 @@ func TestDevShowsACutover(t *testing.T) {
 		}
 	}
 	code, says, errs := call(t, "audit", data)
-	if code != exitOK || !strings.Contains(says, "1 flip;") || !strings.Contains(says, "history of 10 numbers is that of one register") || strings.Contains(says, "not proved") {
+	if code != exitOK || !strings.Contains(says, "1 flip;") || !strings.Contains(says, "linearizable history verified for 10 numbers") || strings.Contains(says, "not verified") {
 		t.Errorf("audit: %d\n%s%s", code, says, errs)
 	}
 }

@@ -100,7 +100,7 @@ func (p *Plan) checkMode(r report) {
 		}
 	case Immediate:
 		if !p.Purpose.Switches() {
-			r.add("mode", "immediate is only allowed with cutoverctl switch", "use scheduled, manual or on_evidence")
+			r.add("mode", "immediate is only allowed with the switch command", "use scheduled, manual or on_evidence")
 		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {

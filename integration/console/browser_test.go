@@ -125,9 +125,7 @@ func (p *process) start(t *testing.T) context.Context {
 	if p.ctx != nil {
 		return p.ctx
 	}
-	if _, err := exec.LookPath("chromium"); err != nil {
-		t.Fatal("chromium is missing: ./integration/test installs it, or apt-get install chromium")
-	}
+	lab.Need(t, "chromium")
 	options := []chromedp.ExecAllocatorOption{
 		chromedp.ExecPath("chromium"), chromedp.Headless, chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
 		chromedp.StartTimeout(patience),

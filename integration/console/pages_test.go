@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/speakops/sipedge/integration/internal/lab"
 )
 
 // axeCore is the release of axe-core that judges pages.
@@ -46,6 +47,7 @@ const neverGrey = `(() => { const sheet = document.styleSheets[0]; const i = [..
 // judge runs axe on the page that is open, light and dark, and takes its pictures.
 func (b *browser) judge(name string) {
 	b.t.Helper()
+	lab.Need(b.t, "npm")
 	script, err := axe()
 	if err != nil {
 		b.t.Fatal(err)

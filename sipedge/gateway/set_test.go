@@ -169,7 +169,7 @@ func TestCompileTellsEveryMistake(t *testing.T) {
 	list[4].ID = "g0"
 	list[4].Probe.Every = time.Millisecond
 	_, err := k.Compile(list)
-	for _, word := range []string{`gateway "g1": unsupported scheme`, `gateway "g2": tls ca`, `gateway "g3": index 0`, "duplicate gateway ID", "probe interval 1ms"} {
+	for _, word := range []string{`gateway "g1": unsupported scheme`, `gateway "g2": tls.ca`, `gateway "g3": index 0`, "duplicate gateway ID", "probe interval 1ms"} {
 		if err == nil || !strings.Contains(err.Error(), word) {
 			t.Errorf("%q is not in: %v", word, err)
 		}

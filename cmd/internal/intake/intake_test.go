@@ -85,7 +85,7 @@ port-14045550100 Gamma North 11 full`},
 
 		"conflict":     {text: "TN,BTN,FOC\n2025550100,2025550100,3/4/2026\n2025550101,2025550100,3/5/2026\n", want: `s:3: foc_date: found "3/5/2026", expected "3/4/2026" as on line 2 of the same order; to create separate orders, add an Order ID column`},
 		"rounded BTN":  {text: "TN,BTN\n2025550100,2.02556E+09\n", want: `s:2: btn: found "2.02556E+09"...`},
-		"duplicate":    {text: "TN,Company\n2025550100,a\n2025550100,a\n", want: `s:3: "TN": found +12025550100, which is on line 2 already...`},
+		"duplicate":    {text: "TN,Company\n2025550100,a\n2025550100,a\n", want: `s:3: "TN": found +12025550100, which is already on line 2...`},
 		"two headings": {text: "TN,Company,Customer\n2025550100,a,b\n", want: `s:1: found columns "Company" and "Customer", which both mean customer...`},
 		"no time":      {text: "TN,FOC\n2025550100,3/4/2026\n", flags: chicago, want: `FOC date: "3/4/2026" has no time of day...`},
 		"no zone":      {text: "TN,FOC\n2025550100,3/4/2026 10:00\n", want: `FOC date: "3/4/2026 10:00" has no time zone...`},

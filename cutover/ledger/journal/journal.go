@@ -53,7 +53,7 @@ type CorruptError struct {
 }
 
 func (e *CorruptError) Error() string {
-	return fmt.Sprintf("%s is corrupt at byte %d: %s. Rename the file so that the edge rejoins as a new fleet member, then remove the old member with cutoverctl edges declare-off", e.Path, e.Offset, e.Problem)
+	return fmt.Sprintf("%s is corrupt at byte %d: %s. Rename the file so that the edge rejoins as a new fleet member, then remove the old member with cutoverctl edges declare-off EDGE --reason REASON", e.Path, e.Offset, e.Problem)
 }
 
 var errClosed = errors.New("journal is closed")

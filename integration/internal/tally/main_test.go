@@ -31,8 +31,8 @@ func TestCountsAreAddedUp(t *testing.T) {
 	if got, want := out.String(), "SKIPPED p TestS\nok     p 2 passed, 1 skipped (1.5 s)\n"; got != want {
 		t.Errorf("a good run prints %q, want %q", got, want)
 	}
-	if err := run([]string{"total", file}, nil, &out); err != nil {
-		t.Errorf("total after a good run: %v", err)
+	if err := run([]string{"total", file}, nil, &out); !errors.Is(err, errFailed) {
+		t.Errorf("total after a skipped test gives %v, want %v", err, errFailed)
 	}
 	out.Reset()
 	if err := run([]string{file}, strings.NewReader(bad), &out); !errors.Is(err, errFailed) {

@@ -25,7 +25,7 @@ var reloadKeys = []string{
 	"sip.listen.name", "sip.listen.transport", "sip.listen.address", "sip.listen.advertise", "sip.listen.media_address", "sip.listen.cert", "sip.listen.key", "sip.listen.client_ca",
 	"sip.listen.certificates", "sip.listen.cipher_suites", "sip.listen.proxy_protocol_from", "sip.inside",
 	"trunks", "profiles", "routes", "defaults", "numbers.max_staleness", "clock.max_held",
-	"cutover.test_trunk", "cutover.test_carrier", "cutover.settle_grace", "cutover.preflight", "cutover.accepted_warnings", "cutover.require_second_person", "cutover.override_max", "cutover.webhooks",
+	"cutover.test_trunk", "cutover.test_carrier", "cutover.settle_grace", "cutover.preflight", "cutover.accepted_warnings", "cutover.require_second_person", "cutover.override_max", "cutover.silent_edge", "cutover.webhooks",
 	"limits.setup_deadline", "limits.max_call_duration", "limits.per_number", "limits.per_caller", "limits.blocked_callers", "limits.unknown_source", "limits.per_source", "limits.per_source_conns", "limits.overload", "limits.shared",
 	"media.address", "media.address6", "media.bind", "media.ports", "media.inactivity", "media.on_inactivity", "media.drain_timeout", "media.realtime",
 	"admin.tokens", "admin.tls", "telemetry.log.level", "carriers.accounts", "lookups",

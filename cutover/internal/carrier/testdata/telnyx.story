@@ -173,18 +173,18 @@ tell {"event":"arm_committed","revision":"r1"} ->
 	= armed, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover armed
 is foc-date-confirmed | 0=Active | 1=Failed ->
 	{"event":"activation_seen","numbers":["+12025550100"]}
-	but: telnyx: Failed: +12025550101 was not activated; the cutover is not stopped, because other numbers are already active
+	but: telnyx: Failed: +12025550101 was not activated; the cutover continues because other numbers are already active
 	= armed, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover armed
 is exception | fault=PASSCODE_PIN_INVALID:Invalid PIN ->
-	but: telnyx: PASSCODE_PIN_INVALID: Invalid PIN; correct the PIN; telnyx: Failed: +12025550101 was not activated; the cutover is not stopped, because other numbers are already active
+	but: telnyx: PASSCODE_PIN_INVALID: Invalid PIN; correct the PIN; telnyx: Failed: +12025550101 was not activated; the cutover continues because other numbers are already active
 	= armed, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover armed
 is foc-date-confirmed | due=2026-03-05T17:00:00Z ->
-	but: telnyx: Failed: +12025550101 was not activated; the cutover is not stopped, because other numbers are already active
+	but: telnyx: Failed: +12025550101 was not activated; the cutover continues because other numbers are already active
 	= armed, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover armed
 tell {"event":"cutover_flipped","revision":"r1","at":"2026-03-03T17:00:01Z"} ->
 	= partially_active, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover flipped
 is exception | fault=SV_CONFLICT:SV in conflict ->
-	but: telnyx: SV_CONFLICT: SV in conflict; telnyx: Failed: +12025550101 was not activated; the cutover is not stopped, because other numbers are already active
+	but: telnyx: SV_CONFLICT: SV in conflict; telnyx: Failed: +12025550101 was not activated; the cutover continues because other numbers are already active
 	= partially_active, account validated, due 2026-03-03 11:00 America/Chicago (17:00Z), cutover flipped
 is ported | 1=Active ->
 	{"event":"activation_seen","numbers":["+12025550101"]}

@@ -63,7 +63,7 @@ func TestCompile(t *testing.T) {
 func TestCompileErrors(t *testing.T) {
 	for expression, want := range map[string]string{
 		"": "expected FIELD=VALUE", "acme": "expected FIELD=VALUE", "id=a|cnt=1": "valid fields: count, customer, due, id, last, notes, ready, tags",
-		"secret=x": "unknown field", "id.x=1": "unknown field", "notes=x": "one of its fields: kind", "notes.kind=late": "not one of rejected,jeopardy",
+		"secret=x": "unknown field", "id.x=1": "unknown field", "notes=x": "with dot notation: kind", "notes.kind=late": "not one of rejected,jeopardy",
 		"ready=yes": "not true or false", "count>many": "not a number", "due<monday": "invalid time", "id<b": "numbers and times only",
 	} {
 		if _, err := Compile[item]([]string{expression}); err == nil || !strings.Contains(err.Error(), want) {
