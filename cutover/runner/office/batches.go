@@ -50,7 +50,7 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 		if p.Proposal.Action == order.ArmAction {
 			item.Details = change.Caveats(p.Proposal.Plan)
 			if why := untested(&p.Review.Rehearsal.Value.Rehearsal); why != "" && p.State.Rehearsed(p.Review) {
-				item.Details = append(item.Details, "its rehearsal placed no test call: "+why)
+				item.Details = append(item.Details, "in its rehearsal, "+why)
 			}
 		}
 		view.Items = append(view.Items, item)
