@@ -148,14 +148,19 @@ func TestRollingUpgradeWithArmedCutovers(t *testing.T) {
 	}
 	legacy.PassedWithin(patience)
 	restart(2, syscall.SIGKILL, "")
+	after := answer[admin.FleetList](p, viv, 0, "edges").Edges
+	if !slices.EqualFunc(before, after, func(a, b admin.FleetEdge) bool { return a.Edge == b.Edge && b.Member }) {
+		t.Errorf("an edge lost its identity: %+v, then %+v", before, after)
+	}
+	// A drained edge leaves the fleet, and the older release has to join it again.
 	restart(1, syscall.SIGTERM, old)
 	armNext(1)
 	checkAllArmed("a crash and a downgrade")
 	restart(1, syscall.SIGTERM, "")
 	checkAllArmed("the last upgrade")
-	after := answer[admin.FleetList](p, viv, 0, "edges").Edges
-	if !slices.EqualFunc(before, after, func(a, b admin.FleetEdge) bool { return a.Edge == b.Edge && b.Member }) {
-		t.Errorf("an edge lost its identity: %+v, then %+v", before, after)
+	after = slices.DeleteFunc(answer[admin.FleetList](p, viv, 0, "edges").Edges, func(e admin.FleetEdge) bool { return !e.Member || e.Off })
+	if len(after) != len(before) {
+		t.Errorf("the members were %+v, and are now %+v", before, after)
 	}
 
 	speakops := p.labs[0].Gateway("speakops-a", "uas_answered", len(p.edges), long...)

@@ -91,7 +91,7 @@ func Lint(o *Order, p *Plan, f *Facts) Report {
 	l.fleet()
 	l.edges()
 	for i := range l.found {
-		l.found[i].AcceptedBySite = l.found[i].Name == clockUnsynchronized || l.found[i].Severity == Warning && slices.Contains(f.AcceptedWarnings, l.found[i].Name)
+		l.found[i].AcceptedBySite = IsAdvisory(l.found[i].Name) || l.found[i].Severity == Warning && slices.Contains(f.AcceptedWarnings, l.found[i].Name)
 	}
 	slices.SortStableFunc(l.found, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.Severity, b.Severity), cmp.Compare(rank(a.Name), rank(b.Name)))

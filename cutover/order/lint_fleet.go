@@ -120,8 +120,11 @@ func (l *linter) fleet() {
 	}
 }
 
-// clockUnsynchronized is a warning that never blocks arming, because the edges do not depend on NTP.
 const clockUnsynchronized = "clock_unsynchronized"
+
+// IsAdvisory reports whether a warning never blocks arming, and so does not have to be accepted.
+// The edges do not depend on NTP.
+func IsAdvisory(warning string) bool { return warning == clockUnsynchronized }
 
 func (l *linter) edges() {
 	members, widest := 0, time.Duration(0)

@@ -200,6 +200,9 @@ func (s *Service) Acknowledge(ctx context.Context, who, id string, warnings []st
 	current, next := p.Value.Plan, p.Value.Plan
 	next.Acknowledged = slices.Clone(current.Acknowledged)
 	for _, name := range warnings {
+		if order.IsAdvisory(name) {
+			continue // release 09cfe21 cannot read a plan that names it
+		}
 		next.Acknowledged = slices.DeleteFunc(next.Acknowledged, func(a order.Ack) bool { return a.Warning == name })
 		next.Acknowledged = append(next.Acknowledged, order.Ack{Warning: name, By: who, Because: because})
 	}
