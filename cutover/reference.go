@@ -62,7 +62,7 @@ func (s *Store) Put(l List) {
 }
 
 var (
-	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that have not reported")
+	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that have not reported") //nolint:staticcheck // a proper noun
 	errNotPending  = errors.New("the revision is not pending: it was committed, aborted or never proposed")
 	errTooLate     = errors.New("the revision's deadline has passed")
 )
@@ -385,7 +385,7 @@ func (s *Store) Recover(now time.Time, begin bool) error {
 	case s.Recovered && !s.Changed():
 		return nil
 	case s.Changed():
-		return errors.New("Redis was restarted or replaced, and recovery has not started")
+		return errors.New("Redis was restarted or replaced, and recovery has not started") //nolint:staticcheck // a proper noun
 	}
 	v, blocked := s.Barrier(begin).Verdict(now)
 	if len(blocked) > 0 {

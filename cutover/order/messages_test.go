@@ -242,7 +242,7 @@ func TestEveryMessageHasTheLinkOnce(t *testing.T) {
 	o, from := goodOrder(), Sender{Company: "Acme Voice", Link: "https://status.example.com/x"}
 	for kind := range usualLetters {
 		_, text, err := l.WriteFrom(from, &Message{Kind: kind, Due: dueWall}, &o, &Details{})
-		if err != nil || strings.Count(text, from.Link) != 1 || kind != DateIs && !(strings.HasPrefix(text, "Hello,\n") && strings.Contains(text, from.Company)) {
+		if err != nil || strings.Count(text, from.Link) != 1 || kind != DateIs && (!strings.HasPrefix(text, "Hello,\n") || !strings.Contains(text, from.Company)) {
 			t.Errorf("%s: %v\n%s", kind, err, text)
 		}
 	}

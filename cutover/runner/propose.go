@@ -167,7 +167,7 @@ func (p *proposer) ready(ctx context.Context) (ledger.Status, error) {
 		switch {
 		case err != nil:
 		case s.Empty:
-			err = errors.New("Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\"")
+			err = errors.New("Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\"") //nolint:staticcheck // a proper noun
 		case !s.Recovered:
 			err = fmt.Errorf("cannot make changes until Redis has recovered: %w", s.Blocked)
 		case s.Pending != nil:

@@ -104,7 +104,7 @@ func (p *storage) aside(why error) error {
 // moveTo closes the journal and renames it.
 func (p *storage) moveTo(to string) error {
 	if p.Journal != nil {
-		if err := p.Journal.Close(); err != nil {
+		if err := p.Close(); err != nil {
 			return fmt.Errorf("cutover: %w", err)
 		}
 		p.Journal = nil
@@ -119,7 +119,7 @@ func (p *storage) close() error {
 	if p.Journal == nil {
 		return nil
 	}
-	return p.Journal.Close()
+	return p.Close()
 }
 
 // keep makes an entry durable. before are the entries of the state it follows:

@@ -210,7 +210,7 @@ func (svc *Service) begin(ctx context.Context, by admin.Person, of admin.Restore
 			return err
 		}
 	}
-	return errors.New("Redis keeps restarting or failing over; check cutoverctl store, then restore again")
+	return errors.New("Redis keeps restarting or failing over; check cutoverctl store, then restore again") //nolint:staticcheck // a proper noun
 }
 
 // leaveWithin bounds the waiting for edges to leave the chain that is replaced.
