@@ -72,7 +72,7 @@ func (r *Revision) Validate() error {
 func (m MemberID) Check() error {
 	id, nonce, ok := strings.Cut(string(m), "~")
 	if !ok || !ident.Valid(id) || !ident.Valid(nonce) {
-		return fmt.Errorf("invalid member %.40q: expected edge.id~nonce, made of letters, digits, dots, dashes and underscores", m)
+		return fmt.Errorf("invalid member %.40q: expected EDGE~SUFFIX, made of letters, digits, dots, dashes and underscores", m)
 	}
 	return nil
 }

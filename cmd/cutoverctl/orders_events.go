@@ -236,7 +236,7 @@ func submitted(o *admin.Order, _ *noFlags) (eventJSON, error) {
 type commitmentFlags struct {
 	Due     string `kong:"-"`
 	Until   string `placeholder:"TIME" help:"End of the FOC window."`
-	Version string `placeholder:"NAME" help:"Carrier's version label for this FOC (default: derived from its times)."`
+	Version string `placeholder:"NAME" help:"Carrier's version label for this FOC (default: based on the FOC date)."`
 }
 
 func (*commitmentFlags) usage() string {

@@ -111,7 +111,7 @@ func (l *Ledger) recover(ctx context.Context, g cutover.Generation, who string, 
 			return have, err
 		}
 	}
-	return Replicas{}, errors.New("ledger: recover: the edges' reports kept changing; try again")
+	return Replicas{}, errors.New("ledger: cannot recover the cutover schedule while the edges are still sending their copies; try again")
 }
 
 // Adopt is the operator's word that no member of the chain is left, their disks

@@ -24,7 +24,7 @@ func TestWhichEdgeLags(t *testing.T) {
 	}
 	want("All edges are in sync. Each is ready and has this plan on disk.")
 	n.Edges[1].Committed, n.Edges[1].TableAge = 3, 40
-	want("edge-2 is behind: its number table was last confirmed 40 s ago, it does not have this plan yet.")
+	want("edge-2 is behind: its number records were last synced with Redis 40 s ago, it does not have this plan yet.")
 	old := n.now().Add(-time.Minute)
 	n.Edges[0].Heartbeat, n.Edges[0].Ready, n.Edges[0].Because = &old, false, "clock_unsure"
 	n.Edges = n.Edges[:1]

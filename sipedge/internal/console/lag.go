@@ -46,7 +46,7 @@ func lagOf(e *admin.FleetEdge, c *admin.Cutover, now time.Time) (why []string) {
 		why = append(why, "its last heartbeat was "+brief.SpanText(now.Sub(*e.Heartbeat))+" ago")
 	}
 	if age := time.Duration(e.TableAge * float64(time.Second)); age > numbersOld {
-		why = append(why, "its number table was last confirmed "+brief.SpanText(age)+" ago")
+		why = append(why, "its number records were last synced with Redis "+brief.SpanText(age)+" ago")
 	}
 	if c != nil && c.Revision != nil && e.Committed < c.Revision.Number {
 		why = append(why, "it does not have this plan yet")

@@ -33,7 +33,7 @@ func (c *Console) outage(v *visit, page any) [][]bit {
 func darkSides(edges []admin.FleetEdge) (all [][]bit) {
 	for _, s := range []side{{Word: "speakops", Name: "SpeakOps"}, {Word: "legacy", Name: "The legacy side"}} {
 		if why := brief.DarkOf(edges, s.Word); why != "" {
-			all = append(all, []bit{brief.Strong("name", "%s is down:", s.Name), brief.Say(" %s. Calls to it are failing.", why)})
+			all = append(all, []bit{brief.Strong("name", "%s is down:", s.Name), brief.Say(" %s.", why)})
 		}
 	}
 	return all
