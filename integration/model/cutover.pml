@@ -153,10 +153,11 @@ inline askall() { k=0; do :: k<N -> ask(k); k++ :: else -> break od; k=0 }
 /* ---- the chain ---------------------------------------------------------- */
 
 /* Somebody believes x committed: is it a step ahead of everything before? */
+#ifdef VOTING
+inline believed(x) { skip } /* see CONFIRMED */
+#else
 inline believed(x) {
-#ifndef VOTING
 	k=0; do :: k<N -> assert(still[k] || left[k] || !HAS(ea[k],x) || 1004==0); k++ :: else -> k=0; break od;
-#endif
 	if
 	:: height[x] > height[truth] ->
 		assert(prev[x]==truth || 1003==0);
@@ -165,6 +166,7 @@ inline believed(x) {
 	:: height[x]==height[truth] -> assert(x==truth || 1003==0)
 	:: else
 	fi }
+#endif
 /* What only edges knew that are over, and by which none of them answered, need not
  * come to anything. */
 inline unlearned() {
@@ -384,6 +386,10 @@ inline declare(g,e) {
 #define COUNT(set) (HAS(set,0) + HAS(set,1) + HAS(set,2))
 #define VOTES(g,m) (UP(m) && eg[m]==g -> ONE(m) : 0)
 #define VOTERS(g,e) ((VOTES(g,0) | VOTES(g,1) | VOTES(g,N-1)) & LIVE_(g) & ~ONE(e))
+/* A commit that only a removed edge has journaled can be lost in a failover. So with VOTING, truth is
+ * the latest revision that all live members have journaled, which is when an operator is told. */
+#define SAVED(g,e) (!HAS(LIVE_(g),e) || ec[e]==sc[g])
+#define CONFIRMED(g) (g<=gen && recovered[g] && sc[g] && SAVED(g,0) && SAVED(g,1) && SAVED(g,N-1))
 #ifdef MINORITY
 #define OUTVOTED(g,e) (VOTERS(g,e))
 #else
@@ -490,7 +496,7 @@ end:	do
 #endif
 #ifdef VOTING
 	/* 14: a majority presumes it stopped, although it runs. It may then answer wrongly,
-	 * so answers are not checked here; the chain still must not fork. */
+	 * so answers are not checked here; confirmed revisions still must not fork. */
 	:: d_step { !HAS(off[0],e) && OUTVOTED(0,e) -> declare(0,e) }
 	:: d_step { gen && !HAS(off[1],e) && OUTVOTED(1,e) -> declare(1,e) }
 #endif
@@ -548,6 +554,10 @@ end:	do
 #endif
 #ifdef ABORTLATE
 	:: d_step { g<=gen && recovered[g] && sc[g]>1 && !HAS(aborted[g],sc[g]) -> aborted[g] = aborted[g] | ONE(sc[g]); sc[g]=prev[sc[g]] }
+#endif
+#ifdef VOTING
+	:: d_step { CONFIRMED(g) && sc[g]!=truth && height[sc[g]]>=height[truth] ->
+		assert(height[sc[g]]>height[truth]+1 || prev[sc[g]]==truth || 1003==0); truth=sc[g] }
 #endif
 	/* 7: recovery, when everybody who is wanted has reported */
 	:: d_step { g<=gen && !recovered[g] && ENOUGH(g) -> recover(g) }
