@@ -115,7 +115,8 @@ func TestNoFaultNeedsAnOperator(t *testing.T) {
 			if err := <-signaled; err != nil {
 				t.Fatalf("the signal was rejected: %v", err)
 			}
-			if code, _ := arm.Wait(patience); code != 0 {
+			// An edge that dies after it has agreed cannot confirm the commit, and arm reports that.
+			if code, _ := arm.Wait(patience); code != 0 && !strings.Contains(arm.Text(), "the change is committed") {
 				t.Fatalf("arm: exit code %d\n%s", code, arm.Text())
 			}
 			s.untilPhase(arming, "armed")
