@@ -158,7 +158,7 @@ func (f *fleet) startEdges(ctx context.Context) (err error) {
 
 func (f *fleet) stopEdges() {
 	for _, e := range f.edges {
-		e.Stop()
+		e.StopWith(syscall.SIGUSR2)
 	}
 }
 

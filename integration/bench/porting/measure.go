@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -173,7 +174,7 @@ func (f *fleet) costs(ctx context.Context, blocks []block, idleFor time.Duration
 func (f *fleet) restart(ctx context.Context) (float64, error) {
 	var times []time.Duration
 	for i := range f.edges {
-		f.edges[i].Stop()
+		f.edges[i].StopWith(syscall.SIGUSR2)
 		if err := errors.Join(f.startEdges(ctx), sleep(ctx, startWindow)); err != nil {
 			return 0, err
 		}

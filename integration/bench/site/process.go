@@ -93,11 +93,14 @@ func (p *Process) Used() time.Duration {
 
 // Stop asks the process to end, and makes it after a few seconds, with all it
 // started itself.
-func (p *Process) Stop() {
+func (p *Process) Stop() { p.StopWith(syscall.SIGTERM) }
+
+// StopWith is Stop with another signal. SIGUSR2 stops an edge without leaving the fleet.
+func (p *Process) StopWith(signal syscall.Signal) {
 	if p == nil || p.Ended() {
 		return
 	}
-	_ = p.cmd.Process.Signal(syscall.SIGTERM)
+	_ = p.cmd.Process.Signal(signal)
 	if !p.Wait(4 * time.Second) {
 		_ = syscall.Kill(-p.PID(), syscall.SIGKILL)
 		p.Wait(4 * time.Second)
