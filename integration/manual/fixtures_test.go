@@ -110,7 +110,8 @@ func (s *site) called() {
 // addEdge starts another edge and waits until it has joined the fleet.
 func (s *site) addEdge(n int) *job {
 	name := fmt.Sprintf("edge-%d", n)
-	s.write(name+".yaml", strings.NewReplacer("edge-1", name, ":5060", fmt.Sprintf(":%d", 5100+n), ":8080", fmt.Sprintf(":%d", 8100+n)).
+	s.write(name+".yaml", strings.NewReplacer("edge-1", name, "sha256:", "sha256:", // not a port, whatever follows
+		":5060", fmt.Sprintf(":%d", 5100+n), ":8080", fmt.Sprintf(":%d", 8100+n)).
 		Replace(read(s.t, s.path("edge.yaml"))))
 	j := s.begin("sipedge serve --config " + name + ".yaml")
 	j.until(listening(fmt.Sprintf("127.0.0.1:%d", 8100+n)))

@@ -11,6 +11,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -116,12 +117,18 @@ func (l *Lab) GatewayPort(id string) int {
 
 // config is the configuration text with this bench's ports and folder.
 func (l *Lab) config(dataDir string) string {
-	pairs := []string{"/tmp/sipedge-lab", dataDir, "sipp/lab.", filepath.Join(Root(), "integration", "sipp", "lab.")}
-	for port, free := range l.ports {
-		pairs = append(pairs, ":"+port, fmt.Sprintf(":%d", free))
-	}
-	return strings.NewReplacer(pairs...).Replace(l.yaml)
+	text := portSuffix.ReplaceAllStringFunc(l.yaml, func(suffix string) string {
+		if free, ok := l.ports[suffix[1:]]; ok {
+			return fmt.Sprintf(":%d", free)
+		}
+		return suffix
+	})
+	return strings.NewReplacer("/tmp/sipedge-lab", dataDir, "sipp/lab.", filepath.Join(Root(), "integration", "sipp", "lab.")).Replace(text)
 }
+
+// portSuffix matches the whole word after a colon, so that a token hash such as sha256:8080f3... or a
+// port such as :50601 is not mistaken for one of the written ports.
+var portSuffix = regexp.MustCompile(`:\w+`)
 
 func (l *Lab) file(name string) string { return filepath.Join(l.Dir, name) }
 
