@@ -119,6 +119,7 @@ func only(t *testing.T, dir, pattern string) string {
 // runIn runs a program that must succeed, and returns what it has printed.
 func runIn(t *testing.T, dir string, env []string, program string, args ...string) string {
 	t.Helper()
+	lab.Need(t, program)
 	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), env...)
 	out, err := cmd.CombinedOutput()

@@ -20,6 +20,7 @@ import (
 // If SIPEDGE_RELEASES names a directory with a subdirectory for the commit, that one is used.
 func buildRelease(t *testing.T, commit string) (dir string) {
 	t.Helper()
+	lab.Need(t, "redis-server", "sipp", "sh", "git", "tar", "nice")
 	if built := os.Getenv("SIPEDGE_RELEASES"); built != "" {
 		if _, err := os.Stat(filepath.Join(built, commit)); err == nil {
 			return filepath.Join(built, commit)

@@ -9,6 +9,7 @@ import (
 	"github.com/speakops/sipedge/cutover/internal/change"
 	"github.com/speakops/sipedge/cutover/internal/orders"
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
@@ -56,6 +57,7 @@ func (h *fixture) asked() []orders.Request {
 // An edge may crash after its revision is committed. Another edge then writes the entries
 // that the first one would have written.
 func TestACrashAfterTheCommitChangesNoOutcome(t *testing.T) {
+	testenv.Need(t, "redis-server")
 	at := time.Now().Add(30 * time.Minute).Truncate(time.Second)
 	later := at.Add(time.Minute).UTC().Format(time.RFC3339)
 	said := map[string][]string{}
