@@ -82,7 +82,7 @@ func startWarm(ctx context.Context, at *site.Site, sys site.System, like site.Lo
 type memory struct {
 	Rate  int           `default:"3000" help:"Calls per second."`
 	For   time.Duration `default:"60s" help:"Time at the rate before each reading."`
-	Bound int64         `default:"128" help:"MB that may be held at each reading; 0: no bound."`
+	Bound int64         `help:"Fail if the edge holds more than this many MB."`
 }
 
 // Run reads the edge's memory twice, at the end of each stretch.

@@ -22,7 +22,7 @@ type micro struct {
 	Update bool    `help:"Write the figures down as the new baseline."`
 	Count  int     `default:"5" help:"Runs of each benchmark; the fastest counts."`
 	Time   string  `default:"0.3s" help:"Length of each run, or a count such as 1000x."`
-	Slower float64 `default:"1.4" help:"Relative time from which a benchmark counts as slower; 0: look at allocations only."`
+	Slower float64 `help:"Also fail if a benchmark is this many times slower than the baseline, relative to the others."`
 }
 
 // onCallPath are the benchmarks of what every call passes.

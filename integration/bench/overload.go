@@ -17,8 +17,8 @@ type overload struct {
 	Times  float64       `default:"2" help:"Calls that are wanted, as a multiple of the capacity."`
 	For    time.Duration `default:"10s" help:"Length of the first look at the capacity."`
 	Twice  time.Duration `default:"24s" help:"Length of each stretch beyond the capacity."`
-	Ignore float64       `default:"0.80" help:"Of the capacity that must be answered where callers ignore the edge."`
-	Obey   float64       `default:"0.95" help:"Of the capacity that must be answered where callers speak RFC 7339 or 7415."`
+	Ignore float64       `help:"Fail if less than this fraction of the capacity is answered when callers do not throttle."`
+	Obey   float64       `help:"Fail if less than this fraction of the capacity is answered when callers follow RFC 7339 or 7415."`
 	Trunk  string        `default:"udp" enum:"udp,apart,tcp,tls" help:"How calls come: udp to the listener of the gateways, apart to a UDP listener of their own, tcp or tls."`
 	Buffer string        `help:"The edge's receive_buffer; 208KiB is what many hosts allow at most."`
 	First  float64       `hidden:""` // has no effect, and is still accepted

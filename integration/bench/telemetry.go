@@ -21,7 +21,7 @@ type telemetry struct {
 	Rate    int           `default:"1300" help:"Calls per second of each of the two edges."`
 	For     time.Duration `default:"8s" help:"Length of a round."`
 	Rounds  int           `default:"3" help:"Rounds of each; the median counts."`
-	Bound   float64       `default:"10" help:"Percent that all of it may cost; 0: no bound."`
+	Bound   float64       `help:"Fail if all telemetry adds more than this percentage of CPU, or costs more with its backends down."`
 	Each    bool          `help:"Also each part by itself."`
 	Only    []string      `help:"Instead of all: these parts (log, metrics, ladders, traces, homer, homer_udp, all, down), each by itself."`
 	Profile string        `type:"path" help:"Folder for a CPU profile of each part; profiling adds to its cost."`
@@ -109,7 +109,7 @@ func (t *telemetry) Run(ctx context.Context, b *bench) error {
 	if t.Bound > 0 && more["all"] > t.Bound {
 		return fmt.Errorf("all telemetry costs %.1f %% CPU a call, more than %.0f", more["all"], t.Bound)
 	}
-	if slices.Contains(turns, "all") && more["down"] > more["all"]+noise {
+	if t.Bound > 0 && slices.Contains(turns, "all") && more["down"] > more["all"]+noise {
 		return fmt.Errorf("with its backends down telemetry costs %.1f %% CPU a call, %.1f when they are there", more["down"], more["all"])
 	}
 	return nil

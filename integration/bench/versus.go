@@ -17,6 +17,7 @@ type versus struct {
 	Rate   int           `default:"1300" help:"Calls per second of each."`
 	For    time.Duration `default:"6s" help:"Length of a round."`
 	Rounds int           `default:"3" help:"Rounds; the median counts."`
+	Max    float64       `help:"Fail if a call costs more than this many times the CPU of the other build."`
 	Env    []string      `help:"NAME=VALUE for this edge alone, such as GOGC=200."`
 }
 
@@ -30,6 +31,9 @@ func (v *versus) Run(ctx context.Context, b *bench) error {
 		return err
 	}
 	fmt.Printf("CPU per call: %v of the other build's; failed %d\n", cost, cost.failed)
+	if v.Max > 0 && cost.median() > v.Max {
+		return fmt.Errorf("a call costs %.3f times the CPU of the other build; the limit is %g", cost.median(), v.Max)
+	}
 	return nil
 }
 

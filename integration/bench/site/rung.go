@@ -161,5 +161,8 @@ func (r *Running) Drive(ctx context.Context, l Load) (Rung, error) {
 		after.redis - before.redis + after.self - before.self
 	foreign := after.machine.busy - before.machine.busy - ours + after.machine.stolen - before.machine.stolen
 	out.Foreign = max(0, foreign.Seconds()/took.Seconds()/processors)
+	if out.Misrouted > 0 {
+		return out, fmt.Errorf("%s misrouted %d calls at %d calls per second", r.Name, out.Misrouted, l.Rate)
+	}
 	return out, ctx.Err()
 }
