@@ -7,9 +7,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -19,6 +17,7 @@ import (
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/integration/carriersim"
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/admin"
 	"github.com/speakops/sipedge/sipedge/admin/client"
 )
@@ -134,18 +133,12 @@ func (p *ports) ring(edge, i int) {
 
 // Calls go on while a carrier activates numbers, one after the other: each flips on every edge
 // as soon as the carrier shows it as active, whether it was asked to or rings, and no call lands
-// on the wrong side. ACTIVATIONS=N takes N numbers, says how long that took, and then kills the
+// on the wrong side. With more than four ACTIVATIONS, it reports how long they took, and then kills the
 // edge that talks to the carrier at every step of an activation.
 func TestActivatedNumbersFlipOnEveryEdge(t *testing.T) {
-	t.Parallel()
-	count, measured := 4, false
-	if text := os.Getenv("ACTIVATIONS"); text != "" {
-		n, err := strconv.Atoi(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		count, measured = n, true
-	}
+	testenv.Parallel(t)
+	count := testenv.Count(t, "ACTIVATIONS", 4, 60)
+	measured := count > 4
 	const steps = 4
 	spare := 0
 	if measured {

@@ -2,7 +2,6 @@ package integration
 
 import (
 	"encoding/binary"
-	"os"
 	"slices"
 	"strconv"
 	"sync"
@@ -11,33 +10,26 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // handedOver is how many calls are up beside the one that is listened to, and the
 // longest silence that is allowed, 0 for any: a busy machine proves nothing by its
-// clock. HANDOVER_CALLS and HANDOVER_GAP of a nightly run say more.
+// clock. Only HANDOVER_GAP sets such a limit.
 func handedOver(t *testing.T) (calls int, gap time.Duration) {
 	t.Helper()
-	calls = 10
-	var err error
-	if text := os.Getenv("HANDOVER_CALLS"); text != "" {
-		if calls, err = strconv.Atoi(text); err != nil || calls < 1 || calls > 380 { // two pairs of 850 for each
-			t.Fatalf("HANDOVER_CALLS=%q: want a number from 1 to 380", text)
-		}
+	const maxCalls = 380 // each takes two of 850 port pairs
+	if calls = testenv.Count(t, "HANDOVER_CALLS", 10, maxCalls); calls > maxCalls {
+		t.Fatalf("HANDOVER_CALLS=%d: want at most %d", calls, maxCalls)
 	}
-	if text := os.Getenv("HANDOVER_GAP"); text != "" {
-		if gap, err = time.ParseDuration(text); err != nil || gap <= 0 {
-			t.Fatalf("HANDOVER_GAP=%q: want a duration such as 2s", text)
-		}
-	}
-	return calls, gap
+	return calls, testenv.Duration(t, "HANDOVER_GAP", 0, 0)
 }
 
 // A planned restart: the next run has the ports again, and both ends, who know
 // nothing of it, go on talking through them: before the edge says that it is ready,
 // and from then on without a loss. Other calls have their ports again, too.
 func TestMediaOutlivesAPlannedRestart(t *testing.T) {
-	t.Parallel()
+	testenv.Parallel(t)
 	calls, bound := handedOver(t)
 	l, edge := lab.Open(t, anchorEdits...)
 	others := strconv.Itoa(calls)

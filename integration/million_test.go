@@ -2,7 +2,6 @@ package integration
 
 import (
 	"context"
-	"os"
 	"strconv"
 	"strings"
 	"syscall"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/speakops/sipedge/integration/internal/crowd"
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // A national provider's numbers, in the running program: loaded from Redis, then
@@ -18,13 +18,7 @@ import (
 // is how many they are; what is measured is told, and only memory is a bound
 // that holds on any machine.
 func TestManyNumbers(t *testing.T) {
-	numbers := 50_000
-	if text := os.Getenv("NUMBERS"); text != "" {
-		var err error
-		if numbers, err = strconv.Atoi(text); err != nil || numbers < 1000 {
-			t.Fatalf("NUMBERS=%q is no count of 1000 or more", text)
-		}
-	}
+	numbers := max(1000, testenv.Count(t, "NUMBERS", 50_000, 10_000_000))
 	l := lab.New(t)
 	began := time.Now()
 	// Each number has its own destination, on the side that does not get its calls.

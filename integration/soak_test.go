@@ -2,33 +2,19 @@ package integration
 
 import (
 	"fmt"
-	"os"
 	"strconv"
 	"testing"
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
-
-// soakCalls is SOAK_CALLS, or what a daily run can afford.
-func soakCalls(t *testing.T) int {
-	t.Helper()
-	text := os.Getenv("SOAK_CALLS")
-	if text == "" {
-		return 5000
-	}
-	n, err := strconv.Atoi(text)
-	if err != nil || n < 100 {
-		t.Fatalf("SOAK_CALLS=%q: want a number of calls, 100 or more", text)
-	}
-	return n
-}
 
 // TestSoak carries many calls with not one failed and nothing repeated, and then
 // wants goroutines and memory back where they were.
 func TestSoak(t *testing.T) {
 	const rate = 200 // calls a second: on a busy machine SIPp itself is the first to be late
-	calls := soakCalls(t)
+	calls := max(100, testenv.Count(t, "SOAK_CALLS", 5000, 100_000))
 	l, edge := lab.Open(t)
 	run := func(n int) {
 		t.Helper()

@@ -15,6 +15,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/routing/e164"
 	"github.com/speakops/sipedge/routing/feed"
@@ -25,8 +26,8 @@ import (
 // and no number is served at an older revision than before. TROUBLE_ROUNDS is
 // how often it all happens, TROUBLE_RATE the calls a second.
 func TestRedisTroubleUnderLoad(t *testing.T) {
-	t.Parallel()
-	rounds, rate := lab.Setting(t, "TROUBLE_ROUNDS", 1), lab.Setting(t, "TROUBLE_RATE", 60)
+	testenv.Parallel(t)
+	rounds, rate := testenv.Count(t, "TROUBLE_ROUNDS", 1, 10), testenv.Count(t, "TROUBLE_RATE", 60, 300)
 	l := lab.New(t)
 	a, b := l.Redis, lab.NewRedis(t)
 	l.Import()

@@ -3,7 +3,6 @@ package integration
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -114,10 +114,7 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 // a thousand may be, and the edge ends it by its own clock.
 func TestMediaSoak(t *testing.T) {
 	const rate = 150 // calls a second; a pair of ports rests for 2 s at least
-	calls := soakCalls(t) / 5
-	if os.Getenv("SOAK_CALLS") != "" {
-		calls = soakCalls(t)
-	}
+	calls := max(100, testenv.Count(t, "SOAK_CALLS", 1000, 100_000))
 	l, edge := lab.Open(t, clocked...)
 	run := func(n int) (failed int) {
 		t.Helper()

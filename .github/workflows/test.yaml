@@ -14,6 +14,7 @@ jobs:
       - uses: actions/setup-go@v5
         with: { go-version-file: go.mod }
       - uses: mamba-org/setup-micromamba@v2
+        if: github.event_name == 'schedule'
       - name: Run the regular tests
         if: github.event_name != 'schedule'
         run: sudo env "PATH=$PATH" bash .ci/run

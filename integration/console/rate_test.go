@@ -21,6 +21,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -140,24 +141,10 @@ const watching = `(() => {
 // seen is what the page has counted.
 type seen struct{ Frames, Late, Long, Drawn int }
 
-// afterFlip is how many calls the page has to show; a nightly run has more of them.
-func afterFlip(t *testing.T) int {
-	t.Helper()
-	many := os.Getenv("CONSOLE_CALLS")
-	if many == "" {
-		return 500
-	}
-	n, err := strconv.Atoi(many)
-	if err != nil {
-		t.Fatalf("CONSOLE_CALLS: %v", err)
-	}
-	return n
-}
-
 // Ten thousand calls a minute go by, before the flip, at it and after it, and the page moves
 // as it does without them.
 func TestTenThousandCallsAMinute(t *testing.T) {
-	calls := afterFlip(t)
+	calls := testenv.Count(t, "CONSOLE_CALLS", 500, 10_000)
 	l, d := busyEdge(t)
 	b := d.open(t, 1400)
 	b.login(d.tokens["ops-anna"])

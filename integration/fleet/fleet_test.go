@@ -9,14 +9,13 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/speakops/sipedge/integration/fleet/judge"
-	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // ordinary is the seed of every day: Redis dies at the instant of a flip. Others are
@@ -28,15 +27,10 @@ const ordinary = 8
 // Nobody may carry a call it does not hold, no call may come to both sides, none
 // that is up may be lost.
 func TestANemesisFindsNothing(t *testing.T) {
-	t.Parallel()
-	seed, lasts := uint64(ordinary), duration(t, "FLEET_TIME", 10*time.Second)
-	if text := os.Getenv("FLEET_SEED"); text != "" {
-		var err error
-		if seed, err = strconv.ParseUint(text, 10, 64); err != nil {
-			t.Fatalf("FLEET_SEED=%q: %v", text, err)
-		}
-	}
-	for i := range uint64(lab.Setting(t, "FLEET_ROUNDS", 1)) {
+	testenv.Parallel(t)
+	seed := uint64(testenv.Count(t, "FLEET_SEED", ordinary, int(time.Now().Unix())))
+	lasts := testenv.Duration(t, "FLEET_TIME", 10*time.Second, 4*time.Minute)
+	for i := range uint64(testenv.Count(t, "FLEET_ROUNDS", 1, 5)) {
 		t.Run(fmt.Sprint(seed+i), func(t *testing.T) { haunted(t, seed+i, lasts) })
 	}
 }
@@ -131,17 +125,4 @@ func (w *town) evidenceIn() {
 		}
 		return time.Since(since) > 2500*time.Millisecond // the journal is copied every second
 	})
-}
-
-func duration(t *testing.T, name string, otherwise time.Duration) time.Duration {
-	t.Helper()
-	text := os.Getenv(name)
-	if text == "" {
-		return otherwise
-	}
-	d, err := time.ParseDuration(text)
-	if err != nil || d <= 0 {
-		t.Fatalf("%s=%q is no time such as 10m", name, text)
-	}
-	return d
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/fleet/judge"
-	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -22,8 +22,9 @@ const measured = 10_000
 // there is no Redis: both are killed a second after the cutover is armed. Not one
 // call fails by it. Then it is rolled back.
 func TestManyNumbersFlipAtOnce(t *testing.T) {
-	t.Parallel()
-	count, rate, dead := lab.Setting(t, "FLEET_NUMBERS", 1000), lab.Setting(t, "FLEET_RATE", 150), duration(t, "FLEET_DEAD", 3*time.Second)
+	testenv.Parallel(t)
+	count, rate := testenv.Count(t, "FLEET_NUMBERS", 1000, 10_000), testenv.Count(t, "FLEET_RATE", 150, 300)
+	dead := testenv.Duration(t, "FLEET_DEAD", 3*time.Second, time.Minute)
 	w := openTown(t, count, 1)
 	w.load(rate, dead+10*time.Minute, w.mix(2*time.Second))
 	anna, bo := person{w, anna}, person{w, bo}

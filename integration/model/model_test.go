@@ -113,14 +113,14 @@ var runs = []run{
 //go:embed cutover.pml
 var model []byte
 
-// TestModel needs spin and gcc; ./integration/test installs them. MODEL=all runs
-// the long searches and those with a broken rule too, which takes many minutes.
+// TestModel needs spin and gcc; ./integration/test installs them. The nightly tag adds
+// the long searches and those with a broken rule.
 func TestModel(t *testing.T) {
 	testenv.Need(t, "spin", "gcc")
 	// Two searches at a time: each wants a core, and up to some gigabytes.
 	turn := make(chan struct{}, min(2, runtime.NumCPU()))
 	for _, r := range runs {
-		if (r.long || r.finds != "") && os.Getenv("MODEL") != "all" {
+		if (r.long || r.finds != "") && !testenv.Nightly {
 			continue
 		}
 		t.Run(r.name, func(t *testing.T) {

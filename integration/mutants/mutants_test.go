@@ -26,26 +26,23 @@ func TestEveryRuleIsHeld(t *testing.T) {
 	play(t, all)
 }
 
-// TestProtocol takes the rules of the cutover protocol away one by one. STORM_RULES=N
-// plays up to N evenings of package storm for each of them too.
-func TestProtocol(t *testing.T) { play(t, trials(checklist.Protocol, os.Getenv("STORM_RULES") != "")) }
+// TestProtocol takes the rules of the cutover protocol away one by one.
+func TestProtocol(t *testing.T) { play(t, trials(checklist.Protocol)) }
 
 // TestOneOfTwoIsEnough says why some rules are taken away together with another.
 func TestOneOfTwoIsEnough(t *testing.T) {
-	for _, one := range trials(checklist.Enough, true) {
+	for _, one := range trials(checklist.Enough) {
 		if out, err := one.run("-overlay", without(t, one.edits)); err != nil {
 			t.Errorf("%s: red without one of two rules: %v\n%s", one.name, err, out)
 		}
 	}
 }
 
-// trials are the mutations with each of their tests; those of package storm take longer.
-func trials(mutations []checklist.Mutation, storm bool) (all []trial) {
+// trials are the mutations with each of their tests.
+func trials(mutations []checklist.Mutation) (all []trial) {
 	for _, m := range mutations {
 		for _, test := range m.Tests {
-			if storm || !strings.HasPrefix(test, "integration/storm:") {
-				all = append(all, trial{m.What, m.EditsFor(test), test})
-			}
+			all = append(all, trial{m.What, m.EditsFor(test), test})
 		}
 	}
 	return all
@@ -136,6 +133,7 @@ func run(pkg, tests string, flags ...string) (string, error) {
 	args := append([]string{"test", "-count=1", "-vet=off", "-timeout", "20m", "-run", tests}, flags...)
 	cmd := exec.Command("go", append(args, "./"+pkg)...)
 	cmd.Dir = lab.Root()
+	cmd.Env = append([]string{"STORM_RULES=6"}, os.Environ()...) // the last value counts
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }

@@ -1,7 +1,6 @@
 package siege
 
 import (
-	"cmp"
 	"fmt"
 	"net"
 	"os"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 func TestMain(m *testing.M) { lab.Main(m) }
@@ -31,12 +31,7 @@ const (
 // lasts is how long each attack lasts.
 func lasts(t *testing.T) time.Duration {
 	t.Helper()
-	text := cmp.Or(os.Getenv("SIEGE_TIME"), "5s")
-	d, err := time.ParseDuration(text)
-	if err != nil || d < fullLoad {
-		t.Fatalf("SIEGE_TIME=%q: want a time such as 15s, %v at least", text, fullLoad)
-	}
-	return d
+	return max(fullLoad, testenv.Duration(t, "SIEGE_TIME", 5*time.Second, 20*time.Second))
 }
 
 // share is the part of the full load that is played: all of it, or a tenth where

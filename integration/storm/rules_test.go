@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // with is a squall that is changed some more.
@@ -71,7 +73,7 @@ var decisive = []trial{
 
 // TestOneRuleDecides plays one evening of the quick ones; STORM_RULES=N plays N of each.
 func TestOneRuleDecides(t *testing.T) {
-	evenings := number(t, "STORM_RULES", 0)
+	evenings := testenv.Count(t, "STORM_RULES", 0, 6)
 	var figures Figures
 	for _, one := range decisive {
 		if evenings == 0 && !one.quick {
@@ -107,7 +109,7 @@ var mistakes = []trial{
 // the mistake. STORM_RULE=NAME plays those only whose name has that in it, and tells all
 // of it with -v.
 func TestMistakesAreSeen(t *testing.T) {
-	most, only := number(t, "STORM_RULES", 0), os.Getenv("STORM_RULE")
+	most, only := testenv.Count(t, "STORM_RULES", 0, 6), os.Getenv("STORM_RULE")
 	for _, one := range mistakes {
 		if most == 0 && !one.quick || !strings.Contains(one.name, only) {
 			continue
@@ -139,7 +141,7 @@ func (one *trial) search(t *testing.T, most int, tell bool) {
 				continue
 			}
 		}
-		report(t, fmt.Sprintf("%s: red at seed %d, the %dth (%v): %.300s", one.name, seed, try+1, time.Since(began).Round(time.Millisecond), fault))
+		t.Log(fmt.Sprintf("%s: red at seed %d, the %dth (%v): %.300s", one.name, seed, try+1, time.Since(began).Round(time.Millisecond), fault))
 		return
 	}
 	t.Errorf("nobody notices in %d evenings; %s", evenings, figures.String())

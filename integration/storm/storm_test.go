@@ -1,33 +1,21 @@
 package storm
 
 import (
-	"errors"
-	"fmt"
 	"os"
 	"strconv"
 	"strings"
 	"testing"
-)
 
-func number(t *testing.T, name string, otherwise int) int {
-	text := os.Getenv(name)
-	if text == "" {
-		return otherwise
-	}
-	n, err := strconv.Atoi(text)
-	if err != nil {
-		t.Fatalf("%s=%q is no number", name, text)
-	}
-	return n
-}
+	"github.com/speakops/sipedge/integration/testenv"
+)
 
 // TestStorm plays evenings one after the other. STORM_SEED=N plays that one only,
 // and tells all of it with -v.
 func TestStorm(t *testing.T) {
-	from, count := 1, number(t, "STORM_SEEDS", 2)
+	from, count := 1, testenv.Count(t, "STORM_SEEDS", 2, 60)
 	var log func(string, ...any)
 	if os.Getenv("STORM_SEED") != "" {
-		from, count = number(t, "STORM_SEED", 1), 1
+		from, count = testenv.Count(t, "STORM_SEED", 1, 1), 1
 		log = t.Logf
 	}
 	var figures Figures
@@ -43,7 +31,7 @@ func TestStorm(t *testing.T) {
 			}
 		})
 	}
-	report(t, figures.String())
+	t.Log(figures.String())
 }
 
 // TestStories tells what chance does not come to, with every rule kept. Every run
@@ -55,7 +43,7 @@ func TestStories(t *testing.T) {
 	if only != "" {
 		log = t.Logf
 	}
-	tellings := number(t, "STORM_TELLINGS", 0)
+	tellings := testenv.Count(t, "STORM_TELLINGS", 0, 10)
 	var figures Figures
 	for _, s := range stories {
 		if !strings.Contains(s.name, only) || tellings == 0 && only == "" && s.long {
@@ -70,22 +58,7 @@ func TestStories(t *testing.T) {
 			}
 		})
 	}
-	report(t, "stories: "+figures.String())
-}
-
-// report writes a line that is worth keeping to the file that STORM_FIGURES names.
-func report(t *testing.T, line string) {
-	t.Log(line)
-	if name := os.Getenv("STORM_FIGURES"); name != "" {
-		f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
-		if err == nil {
-			_, err = fmt.Fprintln(f, line)
-			err = errors.Join(err, f.Close())
-		}
-		if err != nil {
-			t.Error(err)
-		}
-	}
+	t.Log("stories: " + figures.String())
 }
 
 // What a seed printed on failure is worth: it gives the same evening again.

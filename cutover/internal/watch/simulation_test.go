@@ -1,14 +1,15 @@
 package watch
 
 import (
+	"iter"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strconv"
 	"testing"
 	"time"
 
 	"github.com/speakops/sipedge/cutover"
+	"github.com/speakops/sipedge/integration/testenv"
 )
 
 // simulated is a cutover as it may go: how many calls come, and what becomes of them.
@@ -121,17 +122,12 @@ func (c *simulated) run() map[Finding]time.Duration {
 // unseen is the first seed of the simulations. The limits were chosen with smaller ones.
 const unseen = 2_000_000
 
-// seeds are those of 1,000 cutovers, or of as many as a nightly run asks for.
-func seeds(yield func(uint64) bool) {
-	n, err := strconv.ParseUint(os.Getenv("WATCH_CUTOVERS"), 10, 32)
-	if err != nil {
-		n = 1000
-	}
-	from, err := strconv.ParseUint(os.Getenv("WATCH_SEED"), 10, 64)
-	if err != nil {
-		from = unseen
-	}
-	for seed := from; seed < from+n && yield(seed); seed++ {
+// seeds returns the seeds of the simulated cutovers.
+func seeds(t *testing.T) iter.Seq[uint64] {
+	from, n := uint64(testenv.Count(t, "WATCH_SEED", unseen, unseen)), uint64(testenv.Count(t, "WATCH_CUTOVERS", 1000, 100_000))
+	return func(yield func(uint64) bool) {
+		for seed := from; seed < from+n && yield(seed); seed++ {
+		}
 	}
 }
 
@@ -139,7 +135,7 @@ func seeds(yield func(uint64) bool) {
 func TestNoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	works, alarms := 0, 0
-	for seed := range seeds {
+	for seed := range seeds(t) {
 		c := simulate(seed)
 		got := c.run()
 		for _, f := range []Finding{Broken, OneEdge, Worse} {
@@ -166,7 +162,7 @@ const found = 45 * time.Second
 func TestABrokenSideIsFoundInTime(t *testing.T) {
 	t.Parallel()
 	longest := time.Duration(0)
-	for seed := range seeds {
+	for seed := range seeds(t) {
 		c := simulate(seed)
 		c.breaks = time.Nanosecond
 		if seed%2 == 1 {

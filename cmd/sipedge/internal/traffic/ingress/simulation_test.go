@@ -3,12 +3,11 @@ package ingress
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"testing"
 	"time"
 
 	"github.com/speakops/sipedge/cutover/order"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/routing"
 	"github.com/speakops/sipedge/sipedge"
 )
@@ -108,10 +107,7 @@ func (p *port) run(calls int) (met time.Time) {
 // No cutover flips before its port is done, whatever the calls of customers, forwarding, late
 // networks and an early disconnect look like; and those whose port is done flip.
 func TestNoFalseFlip(t *testing.T) {
-	calls, each := 40_000, 2000
-	if text := os.Getenv("EVIDENCE_CALLS"); text != "" {
-		calls, _ = strconv.Atoi(text)
-	}
+	calls, each := testenv.Count(t, "EVIDENCE_CALLS", 40_000, 1_000_000), 2000
 	ports, flipped, waited := 0, 0, time.Duration(0)
 	for ; calls > 0; calls -= each {
 		ports++
