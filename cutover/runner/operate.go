@@ -57,7 +57,7 @@ func ArmEdit(c cutover.Cutover, list cutover.List) Edit {
 			next.Schedule = append(next.Schedule, c)
 			slices.SortFunc(next.Schedule, byID)
 		case was.List != c.List || maybePassed(was, now) < len(was.Turns):
-			return fmt.Errorf("cutover %s is already active; move it, or cancel it first", c.ID)
+			return fmt.Errorf("cutover %s is already active; reschedule it, or cancel it first", c.ID)
 		default:
 			was.Turns = append(slices.Clone(was.Turns), c.Turns...)
 		}

@@ -134,7 +134,7 @@ func (s *state) serves() (bool, string) {
 		return false, "Redis has not recovered: " + v.Blocked.Error()
 	}
 	if v.Pending != nil && len(v.Waiting) > 0 {
-		return false, fmt.Sprintf("revision %d is waiting for %s. Start it, or if it is permanently stopped: %s", v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
+		return false, fmt.Sprintf("a cutover schedule change (revision %d) is waiting for %s. Start it, or if it is permanently stopped: %s", v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
 	}
 	return false, "this edge has not joined the fleet yet"
 }

@@ -96,7 +96,8 @@ func (p *storage) open() error {
 // aside renames the journal and says why.
 func (p *storage) aside(why error) error {
 	to := p.path + "." + time.Now().UTC().Format("20060102T150405.000") + ".aside"
-	p.log.Error("cannot use the local cutover journal, so it was renamed; this edge is rejoining as a new fleet member; remove the old member with cutoverctl edges declare-off EDGE --reason REASON",
+	p.log.Error("the local cutover journal is unusable and was renamed. This edge is rejoining the fleet with a new identity. "+
+		"Remove the old identity with cutoverctl edges declare-off EDGE --reason REASON",
 		"path", p.path, "kept_as", to, "error", why)
 	return p.moveTo(to)
 }

@@ -159,7 +159,8 @@ func (telnyx) readJobs(body []byte, since, now time.Time) (heard bool, err error
 // https://dev.bandwidth.com/docs/numbers/porting/port-ins/stand-alone
 func (bandwidth) hold(_ string, p *Port) ([]Request, error) {
 	if p.Type != routing.TollFree && !p.Fast {
-		return nil, errors.New("Bandwidth will activate this order only at its FOC time; on-demand activation requires a toll-free order or an automated port with Triggered set") //nolint:staticcheck // a proper noun
+		return nil, errors.New("Bandwidth will activate this order only at its FOC time; " + //nolint:staticcheck // a proper noun
+			"on-demand activation requires a toll-free order or an automated port that was submitted with the Triggered option")
 	}
 	return nil, nil
 }

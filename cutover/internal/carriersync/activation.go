@@ -112,7 +112,7 @@ func (s *Service) flipBlocker(ctx context.Context, st *change.State) (string, er
 		return "", nil
 	}
 	if hold := st.Held(); hold != nil {
-		return fmt.Sprintf("activation of cutover %s is waiting because %s put it on hold; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
+		return fmt.Sprintf("activation of cutover %s is waiting because %s put the cutover on hold; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
 	missing := orders.MissingMembers(&st.Status, beats)

@@ -111,7 +111,7 @@ func (s *Service) newOrder(im *Import) error {
 	}
 	o.PortingState = orders.CommonState(s.cfg.Table, o.Numbers)
 	im.order.Value = orders.OrderData{Order: o}
-	const missing = "neither the number records nor %s specify this order's %s; set it with %s"
+	const missing = "the number records and the order at %s do not specify %s; set it with %s"
 	switch {
 	case o.LosingProvider == "":
 		return orders.Errorf(orders.Invalid, missing, im.port.Carrier, "losing_provider", "--losing")
@@ -231,7 +231,7 @@ func (s *Service) takeNumbers(im *Import) (err error) {
 		return nil
 	}
 	if orders.Closed(&v.Order) || !v.Order.Activated.IsZero() {
-		return orders.Errorf(orders.Refused, "order %s is %s, so its numbers cannot be changed; import the rest from %s as a separate order", v.Order.ID, v.Order.PortingState, im.port.Carrier)
+		return orders.Errorf(orders.Refused, "order %s is %s, so its numbers cannot be changed; import the remaining numbers from %s as a separate order", v.Order.ID, v.Order.PortingState, im.port.Carrier)
 	}
 	next := v.Order
 	if next.Numbers = im.port.List(); im.port.Partial {

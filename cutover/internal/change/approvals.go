@@ -236,7 +236,7 @@ func (s *Service) SinceApproval(ctx context.Context, st *State, p *order.Proposa
 	case now.Numbers != old.Numbers:
 		differences = append(differences, "some of the numbers are different")
 	case differences == nil:
-		differences = []string{"the documents, warnings, other plan settings or fleet state changed (the numbers, time and carriers did not)"}
+		differences = []string{"the numbers, time and carriers are the same, but something else changed: a document, a warning, another plan setting or the fleet's state"}
 	}
 	return differences, old.By, nil
 }

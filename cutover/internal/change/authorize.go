@@ -160,7 +160,7 @@ func Caveats(plan *order.Plan) (lines []string) {
 		add("it flips no later than the end of its window, %s", plan.WindowClose)
 	}
 	if auto := plan.Rollback.Auto; auto != nil {
-		add("for %s after the flip, it can automatically roll back to %s (once) if test calls fail on the new side but succeed on the old side", auto.Within, plan.Purpose.From())
+		add("for %s after the flip, it can automatically roll back to %s if test calls fail on the new side but succeed on the old side. This can happen only once", auto.Within, plan.Purpose.From())
 	}
 	var accepted []string
 	for _, a := range plan.Acknowledged {

@@ -118,7 +118,8 @@ func (p *progress) steps() (steps []Step) {
 			add(true, "arm it so that it flips as planned", "arm %s", p.cutover)
 		}
 		add(p.phase != order.RolledBack, "if it was planned by mistake", `cutovers delete %s --reason "planned by mistake"`, p.cutover)
-		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "reverse the port itself and leave the numbers where they are", `orders snapback %s --reason "rolled back permanently"`, p.order)
+		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "reverse the port at the carriers too, without changing the current routing",
+			`orders snapback %s --reason "rolled back permanently"`, p.order)
 	case order.Arming:
 		add(true, "see which edges have not confirmed yet", "status %s", p.cutover)
 	case order.Armed:

@@ -208,7 +208,7 @@ func (c *Collection[T]) decode(raw *ledger.Document) (Doc[T], error) {
 		err = json.Unmarshal(text, &doc.Value)
 	}
 	if raw.Revision == 0 {
-		err = errors.New("it has no revision")
+		err = errors.New("its revision number is missing")
 	}
 	if err != nil {
 		return Absent[T](raw.ID), &UnreadableError{c.kind, raw.ID, fmt.Sprintf("%.500s", err)}

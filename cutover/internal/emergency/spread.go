@@ -58,7 +58,7 @@ func (s *Service) exchangeWith(ctx context.Context, p membership.Peer) Delivery 
 	for {
 		reply, err := exchangeMethod.Call(ctx, s.cfg.Network, p.URL, &request)
 		if err == nil && reply.Edge.Name() != p.Edge.Name() {
-			err = fmt.Errorf("%s reached a different edge (%s); set edge.peer_listen", p.URL, reply.Edge.Name())
+			err = fmt.Errorf("the address %s belongs to a different edge (%s); set edge.peer_listen", p.URL, reply.Edge.Name())
 		}
 		if err != nil {
 			return Delivery{Edge: p.Edge, Problem: err.Error()}

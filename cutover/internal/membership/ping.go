@@ -91,7 +91,7 @@ func (s *Service) ping(ctx context.Context, m cutover.MemberID, fence bool) (pon
 		edge.Fence()
 	}
 	if err == nil && reply.Edge != m {
-		err = fmt.Errorf("%s reached a different edge (%s); set edge.peer_listen", url, reply.Edge)
+		err = fmt.Errorf("the address %s belongs to a different edge (%s); set edge.peer_listen", url, reply.Edge)
 	}
 	s.directory.edit(m, func(e *entry) {
 		if e.challenge, e.problem = reply.Challenge, err; err == nil {

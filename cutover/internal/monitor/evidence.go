@@ -121,12 +121,13 @@ func awaitsFlip(st *change.State) bool {
 // flip follows automatically.
 func (e *Evidence) alertOnCalls(ctx context.Context, st *change.State, v *order.Verdict) error {
 	id := string(st.ID())
-	advice := "ask the provider whether the port is done; if it is, flip now: cutoverctl flip " + id
+	advice := "ask the provider whether the port is done. If it is, flip now: cutoverctl flip " + id
 	switch {
 	case v.Counts:
 		return e.alert(ctx, st, "native_call", id, "calls to numbers in cutover "+id+" have started arriving without forwarding, which suggests that the port is active (see cutoverctl evidence "+id+"). The cutover flips automatically once the plan's evidence thresholds are met. To flip earlier, "+advice)
 	case v.Early:
-		return e.alert(ctx, st, "ported_early", id, "calls to numbers in cutover "+id+" are arriving from several networks without forwarding, so the port may have activated early (see cutoverctl evidence "+id+"); "+advice)
+		return e.alert(ctx, st, "ported_early", id, "calls to numbers in cutover "+id+" are arriving from several networks without forwarding, "+
+			"so the port may have activated early (see cutoverctl evidence "+id+"). To confirm, "+advice)
 	}
 	return nil
 }

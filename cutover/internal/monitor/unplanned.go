@@ -85,7 +85,8 @@ func (u *Unplanned) Report(ctx context.Context, n routing.PublicNumber, known bo
 		}
 		of, text := of, advice
 		if doc.Value = *next; overflowed {
-			of, text = "", fmt.Sprintf("calls started arriving for more than %d numbers without a cutover in the last 24 hours. Additional numbers are not reported individually. Ask your provider which numbers it routes here and why", MaxDailyAlerts)
+			of, text = "", fmt.Sprintf("in the last 24 hours, calls started arriving for more than %d numbers that have no cutover. "+
+				"Additional numbers are not reported individually. Ask your provider which numbers it routes here and why", MaxDailyAlerts)
 		}
 		note = ledger.Note{Kind: UnplannedKind, Who: Author, Order: string(of),
 			Detail: docstore.Detail(docstore.Fields{"text": text, "page": true, "public_number": n.String(), "networks": networks})}
@@ -125,7 +126,7 @@ func (l alertLog) add(subject string, now time.Time) (next *alertLog, overflowed
 
 // explainUnplanned returns the order that contains n, if any, and advice for the operator.
 func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all []orders.Order, plans []orders.Plan) (order.ID, string) {
-	intro := fmt.Sprintf("calls to %s are arriving from %s as if it had been ported here", n, strings.Join(networks, " and "))
+	intro := fmt.Sprintf("calls to %s are arriving from %s as if the number had been ported here", n, strings.Join(networks, " and "))
 	const ask = ". Ask the provider whether the port is done. If it is, "
 	similar, canceled := "", order.ID("")
 	for i := range all {

@@ -224,11 +224,11 @@ func (m *Messenger) Resend(ctx context.Context, who, id string, kind order.Messa
 	case current == "":
 		return Errorf(NoMessage, "order %s has no message for its current state", id)
 	case current != kind:
-		return Errorf(NoMessage, "cannot resend the %s message: the current message of order %s is %s", kind, id, current)
+		return Errorf(NoMessage, "cannot resend the %s message: the current message for order %s is the %s message", kind, id, current)
 	case d.Contact == nil || d.Contact.Address == "":
 		return Errorf(MessagesOff, "order %s has no contact; add one with cutoverctl orders contact %s ADDRESS", id, id)
 	case len(channels) == 0 || only != "" && !slices.Contains(channels, only):
-		return Errorf(MessagesOff, "cannot reach the contact of order %s; email requires customers.smtp and an email address, and the webhook requires customers.webhook", id)
+		return Errorf(MessagesOff, "cannot reach the contact of order %s. To send email, set customers.smtp and give the contact an email address. To use a webhook, set customers.webhook", id)
 	}
 	for _, c := range m.channels {
 		if !slices.Contains(channels, c.name) || only != "" && only != c.name {

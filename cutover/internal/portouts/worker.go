@@ -87,9 +87,10 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	case !r.Gone.IsZero():
 		return fmt.Sprintf("%s reports that the numbers of order %s have ported out; plan a cutover with purpose: port_out for them", r.Carrier, id)
 	case byCarrier && a.Release:
-		return fmt.Sprintf("%s is releasing the numbers of order %s, although no operator released them. If this is unexpected, call the carrier's porting team immediately (%s)", r.Carrier, id, cmp.Or(r.Key, r.ID))
+		return fmt.Sprintf("%s is releasing the numbers of order %s without an operator's approval. If this is unexpected, call the carrier's porting team immediately (%s)",
+			r.Carrier, id, cmp.Or(r.Key, r.ID))
 	case byCarrier:
-		return fmt.Sprintf("refused or withdrawn at %s: the numbers stay", r.Carrier)
+		return fmt.Sprintf("%s reports that the request was refused or withdrawn, so the numbers will not port out", r.Carrier)
 	}
 	intro := fmt.Sprintf("another carrier has asked %s to port out the numbers of order %s", r.Carrier, id)
 	if r.Failed != "" {
@@ -98,9 +99,9 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	switch r.StateAt(now) {
 	case portout.Telling:
 		if r.Calls && now.Before(r.Until.UTC) {
-			return fmt.Sprintf("%s will receive the answer from %s the next time it polls (every few minutes until %s)", r.Carrier, a.By.Name, r.Until)
+			return fmt.Sprintf("%s will receive %s's answer the next time it polls. The carrier polls every few minutes until %s", r.Carrier, a.By.Name, r.Until)
 		}
-		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s; delivery is being retried, or you can answer the carrier directly", r.Carrier, a.By.Name, r.Until)
+		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s. Delivery is being retried. You can also answer the carrier directly", r.Carrier, a.By.Name, r.Until)
 	case portout.Refused:
 		return fmt.Sprintf("refused by %s: %s", a.By.Name, a.Reason.Text())
 	case portout.Released:

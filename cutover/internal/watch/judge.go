@@ -125,7 +125,7 @@ func Judge(s *Situation) Verdict {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
 	case len(broken) > 0 && !undecided:
-		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail there but not from other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
+		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail from there but not from other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
 		v.Finding, v.Says = Worse, "calls fail more often than on the old side: "+compared(&v)
 	case run.alarming(s.Now):
@@ -201,7 +201,7 @@ func wellSince(v *Verdict, placed int) string {
 	case v.After.poor() == 0:
 		return fmt.Sprintf("none of the %d calls since the flip failed", calls)
 	}
-	return "the failure rate has not increased, at " + compared(v)
+	return "the failure rate has not increased (" + compared(v) + ")"
 }
 
 func failedTests(edges []Edge) (n int) {

@@ -80,7 +80,7 @@ func (f Office) Activate(ctx context.Context, by admin.Person, id string, in adm
 // processes describes how each type of number is ported.
 var processes = map[routing.NumberType]string{
 	routing.Local:    "local number portability: the losing provider confirms an FOC date",
-	routing.Mobile:   "wireless number portability: account number and transfer PIN, often within hours",
+	routing.Mobile:   "wireless number portability: requires the account number and transfer PIN, and often completes within hours",
 	routing.TollFree: "change of the responsible organization (RespOrg) in the toll-free registry",
 }
 

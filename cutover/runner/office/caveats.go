@@ -46,7 +46,7 @@ func cancellation(before, after *order.Order) []admin.Notice {
 	if was == nil || was.Phase != order.Arming && was.Phase != order.Armed || is != nil && is.Phase != order.Cancelling {
 		return nil
 	}
-	n := admin.Notice{Name: "cutover_canceled", Text: fmt.Sprintf("this canceled the armed cutover %s; it will not flip", was.Cutover)}
+	n := admin.Notice{Name: "cutover_canceled", Text: fmt.Sprintf("this change canceled the armed cutover %s; it will not flip", was.Cutover)}
 	next := func(purpose, command string, args ...any) {
 		n.Next = append(n.Next, admin.Next{Command: fmt.Sprintf(command, args...), For: purpose})
 	}
@@ -65,7 +65,7 @@ func cancellation(before, after *order.Order) []admin.Notice {
 		if e.Side != "" {
 			side = " --side " + string(e.Side)
 		}
-		next("then approve and arm the cutover again", "cutoverctl orders clear %s %s%s --reason resolved", after.ID, e.Kind, side)
+		next("clear the exception, then approve and arm the cutover again", "cutoverctl orders clear %s %s%s --reason resolved", after.ID, e.Kind, side)
 	case after.FOC != nil && after.FOC.Version != was.FOC:
 		next("move the cutover to the new FOC date", "cutoverctl reschedule %s", was.Cutover)
 	case after.Validation.State != order.Validated:

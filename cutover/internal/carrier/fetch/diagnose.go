@@ -168,9 +168,9 @@ func (c *Client) webhookStep(ctx context.Context) Step {
 			return Step{Name: name, Result: Passed, Summary: "registered at the carrier", Private: u.Scheme + "://" + u.Host + u.Path} // the rest may be a secret
 		}
 	}
-	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("no registered URL ends in %s (%d found); register it at the carrier, or rely on polling", path, len(urls))}
+	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("no webhook URL at the carrier ends in %s (%d checked); register the webhook there, or rely on polling", path, len(urls))}
 	if c.account.Kind == "bandwidth" {
-		s.Summary += " (subscriptions v2 are not listed)"
+		s.Summary += " (this check cannot list Bandwidth's v2 subscriptions)"
 	}
 	return s
 }
