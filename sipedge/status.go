@@ -94,7 +94,8 @@ func (st *status) Health() (r admin.Report) {
 	top := st.edge.topology.Load()
 	if age := st.tableAge(); age > staleAfter && age < 365*24*time.Hour {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: "table_age",
-			Detail: "the number table has not been synced with Redis for " + age.Round(time.Second).String() + "; known numbers are still routed, but calls to unknown numbers are refused (so that the carrier tries another edge) once the table is older than " + top.routing.MaxAge.String()})
+			Detail: "the number table has not been synced with Redis for " + age.Round(time.Second).String() + ". Known numbers are still routed. " +
+				"Once the table is older than " + top.routing.MaxAge.String() + ", calls to unknown numbers are refused so that the carrier tries another edge"})
 	}
 	if at := st.edge.lastNoPorts.Load(); at != 0 && time.Duration(int64(st.edge.now())-at) < time.Minute {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: string(becauseMediaPorts), Detail: media.ErrNoPorts.Error()})

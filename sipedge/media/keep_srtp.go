@@ -16,7 +16,7 @@ type Sealer interface {
 	Open(sealed []byte) ([]byte, error)
 }
 
-var errSealed = errors.New("media: cannot decrypt the saved SRTP keys; their encryption key is no longer in edge.token_keys")
+var errSealed = errors.New("media: cannot decrypt the saved SRTP keys; the key that encrypted them is no longer in edge.token_keys")
 
 // maxKeptKeyed limits the saved m-lines with keys. Each takes up to 400 bytes.
 const maxKeptKeyed = 2

@@ -216,12 +216,12 @@ func (r *registrar) sources(from Sources) {
 		})
 	}
 	if from.Misrouted != nil {
-		r.counter(nameMisrouted, "INVITEs sent to a gateway on the wrong side. Should always be 0.", func(o metric.Int64Observer) {
+		r.counter(nameMisrouted, "INVITEs sent to a legacy gateway instead of a SpeakOps gateway, or the reverse. Should always be 0.", func(o metric.Int64Observer) {
 			o.Observe(int64(from.Misrouted()))
 		})
 	}
 	if from.TestCalls != nil {
-		r.labelled(nameTestCalls, "Test calls that this edge received from the fleet through a carrier, by result. Also included in the other call metrics.", labelResult, from.TestCalls)
+		r.labelled(nameTestCalls, "Test calls placed by the fleet that reached this edge through a carrier, by result. The other call metrics also count these calls.", labelResult, from.TestCalls)
 	}
 	if from.CertExpiry != nil {
 		_, err := r.meter.Float64ObservableGauge(nameCertExpiry, metric.WithDescription("Time until a listener's certificate expires."), metric.WithUnit("s"),
@@ -246,13 +246,13 @@ func (r *registrar) sources(from Sources) {
 		r.gauge(nameServing, "1 while this edge is a serving member of the fleet.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Serving())) })
 	}
 	if from.Unresolved != nil {
-		r.gauge(nameUnresolved, "1 while this edge has a prepared revision whose outcome is unknown.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
+		r.gauge(nameUnresolved, "1 while this edge is waiting to learn whether a cutover change was committed.", func(o metric.Int64Observer) { o.Observe(oneIf(from.Unresolved())) })
 	}
 	if from.Emergency != nil {
 		r.gauge(nameEmergency, "Numbers currently routed by an emergency switch on this edge.", func(o metric.Int64Observer) { o.Observe(int64(from.Emergency())) })
 	}
 	r.seconds(nameNextStep, "Time until the next scheduled flip; +Inf if no cutover is armed.", from.NextStep)
-	r.seconds(nameTableAge, "Time since the number table was last confirmed against Redis.", from.TableAge)
+	r.seconds(nameTableAge, "Time since this edge last synced its number records with Redis.", from.TableAge)
 	r.seconds(nameClockError, "Maximum error, in either direction, of this edge's estimate of Redis time.", from.ClockError)
 }
 

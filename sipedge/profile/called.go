@@ -65,7 +65,7 @@ var (
 	// looked up in a table).
 	ErrEmergency = errors.New("the called number is an emergency number")
 	// ErrNoNumber says that no place this profile knows names a public number.
-	ErrNoNumber = errors.New("no public number found in the fields that this trunk uses for the called number")
+	ErrNoNumber = errors.New("no public number found in this trunk's called-number fields")
 )
 
 // Called finds the called number in a request. The parameters rn, npdi and cic

@@ -135,7 +135,7 @@ func check(s Spec) []Fault {
 	var faults []Fault
 	add := func(field, problem, remedy string) { faults = append(faults, Fault{field, problem, remedy}) }
 	if len(s.Called) == 0 {
-		add("called", "does not list where to find the called number", "set called: [ request_uri ]")
+		add("called", "does not specify which SIP field contains the called number", "set called: [ request_uri ]")
 	}
 	for i, pl := range s.Called {
 		if pl >= places {
@@ -167,10 +167,10 @@ func checkAnswer(s Spec, o Outcome) (faults []Fault) {
 			"use a code that is not in retries_on")
 	}
 	if a.RetryAfter != 0 && !o.wholeEdge() {
-		add(".retry_after", "Retry-After can make a peer stop sending all calls to this edge", "remove it; only overload and draining can use it")
+		add(".retry_after", "Retry-After can make a peer stop sending all calls to this edge", "remove retry_after; it is allowed only for the overload and draining outcomes")
 	}
 	if a.RetryAfter < 0 || a.RetryAfter > time.Hour || a.RetryAfter%time.Second != 0 {
-		add(".retry_after", fmt.Sprintf("%s is not a whole number of seconds, up to one hour", a.RetryAfter), "use whole seconds, such as 5s")
+		add(".retry_after", fmt.Sprintf("%s must be a whole number of seconds and at most one hour", a.RetryAfter), "use whole seconds, such as 5s")
 	}
 	if a.Cause < 0 || a.Cause > 127 {
 		add(".cause", fmt.Sprintf("%d is not a Q.850 cause", a.Cause), "use a number from 1 to 127, or 0 for none")

@@ -12,7 +12,7 @@ var (
 	ErrWithdrawn = errors.New("transport: connection timed out")
 	ErrNotMade   = errors.New("transport: connection failed")
 	ErrClosed    = errors.New("transport: closed")
-	ErrLimit     = errors.New("transport: too many connections; raise MaxConns")
+	ErrLimit     = errors.New("transport: too many connections; raise limits.conns")
 	ErrIdle      = errors.New("transport: connection closed after idle timeout")
 	ErrSlow      = errors.New("transport: timed out reading a message")
 	ErrGarbage   = errors.New("transport: stream contains non-SIP data")

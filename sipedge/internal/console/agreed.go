@@ -30,7 +30,7 @@ func agreements(n *night, b *brief.Brief, clk clock) (all []agreement) {
 		switch {
 		case done && a.Action == "arm" && changedAfter(n.Past, a.At):
 			x.What, done = "an earlier version of this plan", false
-			x.Since = "The plan or its time has changed since. Arming it again requires a new approval."
+			x.Since = "The plan or its schedule changed after this approval. Arming the cutover again requires a new approval."
 		case a.Void != "" && !done:
 			x.What = map[string]string{"arm": "an earlier version of this plan", "rollback": "a rollback"}[a.Action]
 			x.Since = "No longer valid: " + clk.localize(a.Void) + "."
@@ -45,7 +45,7 @@ func agreements(n *night, b *brief.Brief, clk clock) (all []agreement) {
 			}
 		}
 		if done {
-			x.Since = map[string]string{"arm": "Used for arming. Arming again requires a new approval.", "rollback": "Used for the rollback. Another rollback requires a new approval."}[a.Action]
+			x.Since = map[string]string{"arm": "Used to arm the cutover. Arming it again requires a new approval.", "rollback": "Used for the rollback. Another rollback requires a new approval."}[a.Action]
 			if a.Action == "arm" && brief.OnSchedule(c.Phase) {
 				x.Since = "Used to arm this flip."
 			}

@@ -78,7 +78,7 @@ func TestWhatWillChangeForANumberIsASentence(t *testing.T) {
 	if got := read(p.Sentence); got != "Calls go to north: "+brief.Because("before_cut")+"." {
 		t.Error(got)
 	}
-	if len(p.Turns) != 1 || p.Turns[0] != "From 11:00 AM CST, calls go to SpeakOps: its cutover flips then." {
+	if len(p.Turns) != 1 || p.Turns[0] != "From 11:00 AM CST, calls go to SpeakOps: the cutover flips at that time." {
 		t.Errorf("%q", p.Turns)
 	}
 	x.Authority, x.Because, p = "speakops", "cut", &numberPage{}

@@ -49,11 +49,11 @@ type fact struct{ Name, Text, Class string }
 var deedWords = map[string]struct{ title, lead, button, class string }{
 	"rehearse":    {"Rehearse", "Checks how every edge would route each number around the flip, and places test calls. It changes nothing and takes up to 20 seconds.", "Rehearse", "main"},
 	"acknowledge": {"Accept warnings", "Your name and reason are recorded in the journal.", "Accept warnings", "main"},
-	"approve":     {"Approve", "Your approval applies to exactly this plan. Editing the plan voids it.", "Approve", "main"},
-	"arm":         {"Arm", "An armed cutover flips automatically, even if Redis is down. You can cancel it until then.", "Arm %s", "main"},
+	"approve":     {"Approve", "Your approval applies to exactly this plan. Editing the plan voids the approval.", "Approve", "main"},
+	"arm":         {"Arm", "An armed cutover flips automatically, even if Redis is down. You can cancel it until it flips.", "Arm %s", "main"},
 	"flip":        {"Flip now", "", "Flip %s now", "danger"},
 	"move":        {"Move the flip", "", "Move the flip of %s", "main"},
-	"cancel":      {"Cancel the flip", "Calls stay on their current side.", "Cancel the flip of %s", "danger"},
+	"cancel":      {"Cancel the flip", "Call routing does not change.", "Cancel the flip of %s", "danger"},
 	"rollback":    {"Roll back", "Calls in progress are not affected.", "Roll back %s", "danger"},
 }
 

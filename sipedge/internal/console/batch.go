@@ -21,12 +21,12 @@ type batchText struct{ title, lead, button, class, busy string }
 
 var batchTexts = map[string]batchText{
 	"request":          {"Request approval", "Each cutover is checked and rehearsed on every edge. A second person's approval then arms it.", "Request approval of %s", "main", "Rehearsing…"},
-	"approve":          {"Approve", "Your approval applies to exactly these plans. Editing a plan voids it.", "Approve %s", "main", "Approving…"},
+	"approve":          {"Approve", "Your approval applies to exactly these plans. Editing a plan voids its approval.", "Approve %s", "main", "Approving…"},
 	"approve_rollback": {"Approve rollback", "Once you approve, another operator can roll back immediately.", "Approve rollback of %s", "main", "Approving…"},
 	"arm":              {"Arm", "An armed cutover flips automatically, even if Redis is down.", "Arm %s", "main", "Arming…"},
 	"hold":             {"Hold", "A held cutover does not flip until it is resumed or the carrier activates the port. It keeps its approval.", "Hold %s", "danger", "Holding…"},
 	"resume":           {"Resume", "Each cutover flips at its scheduled time, or within seconds if that time has passed.", "Resume %s", "main", "Resuming…"},
-	"reschedule":       {"Reschedule", "An armed cutover is canceled first, and needs a new approval.", "Reschedule %s", "main", "Rescheduling…"},
+	"reschedule":       {"Reschedule", "Rescheduling cancels an armed cutover. Arming it again requires a new approval.", "Reschedule %s", "main", "Rescheduling…"},
 	"rollback":         {"Roll back", "New calls return to the old side within seconds. Calls in progress are not affected.", "Roll back %s", "danger", "Rolling back…"},
 }
 

@@ -279,7 +279,7 @@ func deedOf(verb string, c *admin.Cutover, sides [2]side, clk clock) (deed, bool
 	case "resume":
 		batch("Resume", "main", "Puts the flip back on the schedule.")
 	case "reschedule":
-		batch("Reschedule", "main", "The time of this cutover has passed.")
+		batch("Reschedule", "main", "This cutover's scheduled time has passed.")
 	case "activated":
 		d.Label, d.Href, d.Says = "Record activation", orderPath(c.Order)+"/activated", "The cutover settles once the carrier has activated the port."
 	case "rehearse":

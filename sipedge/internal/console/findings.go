@@ -24,9 +24,9 @@ var findingFixes = map[string]string{
 // findingAdvice replaces advice that names a command or a flag.
 var findingAdvice = map[string]string{
 	"billing_number_in_partial":  "Enter a new BTN, or remove the BTN from the order.",
-	"billing_number_left_behind": "Add the BTN to the order, unless it is not a working number.",
-	"siblings_left_behind":       "Add them to the order, or make it a partial port.",
-	"no_rollback_plan":           "Agree on both with the approver, and note them as your reason when you accept this warning.",
+	"billing_number_left_behind": "If the BTN is a working number, add it to the order.",
+	"siblings_left_behind":       "Add the missing numbers to the order, or change the order to a partial port.",
+	"no_rollback_plan":           "Agree with the approver on when to roll back and who decides. Enter that as your reason when you accept this warning.",
 }
 
 // newFindingRow formats a finding. If order is not empty, a link to its form replaces the advice

@@ -25,7 +25,7 @@ type importPage struct {
 
 func importFields() []field {
 	return []field{
-		required("carrier", "Carrier", "Its name in carriers.accounts, such as telnyx."), required("number", "Carrier's order ID", ""),
+		required("carrier", "Carrier", "The carrier's name in carriers.accounts, such as telnyx."), required("number", "Carrier's order ID", ""),
 		{Name: "order", Label: "Order ID", Type: "text", Hint: "Defaults to the carrier's name and order ID."}, optional("customer", "Customer", ""), optional("losing", "Losing provider", ""),
 		{Name: "add", Label: "Create missing number records", Type: "checkbox"},
 	}
@@ -62,7 +62,7 @@ func (c *Console) imported(v *visit) error {
 	}
 	message := "Order imported. It now syncs from " + form("carrier") + "."
 	if n := planned.Lint.Blocking; n > 0 {
-		message += " " + brief.Counted(n, "issue") + " must be resolved before it can be armed."
+		message += " " + brief.Counted(n, "issue") + " must be resolved before its cutover can be armed."
 	}
 	return c.done(v, message, orderPath(planned.Order.Order))
 }

@@ -83,7 +83,7 @@ func newPortForm(clk clock) *newPortPage {
 		Account: []field{
 			optional("customer", "Customer", ""), optional("losing", "Losing provider", ""), choice("scope", "Port type", string(order.Full), scopeOptions...),
 			{Name: "btn", Label: "BTN", Type: "text", Hint: "The account's billing telephone number."},
-			{Name: "new_btn", Label: "New BTN", Type: "text", Hint: "Needed if a partial port takes the BTN."},
+			{Name: "new_btn", Label: "New BTN", Type: "text", Hint: "Required if a partial port includes the current BTN."},
 		},
 		Routing: []field{
 			{Name: "legacy", Label: "Forwarding destination", Type: "text", Hint: "The number or SIP URI that reaches the customer at the losing provider."},
@@ -275,7 +275,7 @@ func (p *newPortPage) preview(v *visit, drafts []PortDraft) error {
 	p.Digest = hex.EncodeToString(digest.Sum(nil))
 	details := contactDetails(v)
 	if len(customers) > 1 && (details.Contact != nil || details.Documents != nil) {
-		return invalid("The spreadsheet has %d customers, who cannot share a contact or an LOA link. Clear these fields and set them on each order.", len(customers))
+		return invalid("The spreadsheet has %d customers, but a contact or LOA link applies to only one. Clear those fields here, then set them on each order.", len(customers))
 	}
 	if err := details.Check(); err != nil {
 		return invalid("%s", err)

@@ -176,7 +176,7 @@ func namesOf(r *admin.NumberRecord) map[string]string {
 func turned(t *admin.ExplainTurns, name map[string]string) string {
 	because := "by then, " + brief.Because(t.Because)
 	if routing.Because(t.Because) == routing.Cut {
-		because = "its cutover flips then"
+		because = "the cutover flips at that time"
 	}
 	switch t.Kind {
 	case "route":

@@ -48,7 +48,7 @@ func notOffered(c *admin.Cutover, action string) string {
 		"cancelled": "This cutover was canceled", "flipped": "This cutover has flipped", "rolled_back": "This cutover was rolled back", "settled": "This cutover has settled",
 	}[c.Phase]
 	if timeOver(c) {
-		is = "The time of this cutover has passed"
+		is = "This cutover's scheduled time has passed"
 	}
 	if action == "approve a rollback" {
 		for _, a := range c.Approvals {
@@ -71,7 +71,7 @@ func timeOver(c *admin.Cutover) bool {
 func idle(c *admin.Cutover) string {
 	switch {
 	case timeOver(c):
-		return "The time of this cutover has passed. Reschedule it from its order."
+		return "This cutover's scheduled time has passed. Reschedule it from the order page."
 	case brief.RollingBack(c):
 		return "The rollback takes effect within seconds."
 	case c.Phase == "settled":

@@ -93,7 +93,7 @@ var scopeOptions = []option{{string(order.Full), "Full: the account closes"}, {s
 
 // detailForms edit an order and the information that is kept with it.
 var detailForms = []orderForm{{
-	name: "service", title: "Update services", button: "Save services", help: "An order settles only when its E911 address is confirmed, not needed or waived.",
+	name: "service", title: "Update services", button: "Save services", help: "An order cannot settle until its E911 address is marked as confirmed, waived or not needed.",
 	applies: func(o *orderData) bool { return len(o.view.Details.Services) > 0 },
 	fields: func(o *orderData, _ clock) (fields []field) {
 		for _, s := range o.view.Details.Services {
@@ -125,7 +125,7 @@ var detailForms = []orderForm{{
 	}),
 }, {
 	name: "document", title: "Add document", button: "Add document", help: "sipedge stores a link, not the file. A document with the same name is replaced.",
-	fields: fixedFields(required("name", "Name", "For example, invoice or csr. The link named loa is sent to the customer for signing."), field{Name: "url", Label: "Link", Type: "url", Required: true}),
+	fields: fixedFields(required("name", "Name", "For example, invoice or csr. If you name the document loa, its link is sent to the customer for signing."), field{Name: "url", Label: "Link", Type: "url", Required: true}),
 	submit: adding("Document added.", func(v *visit, _ *orderData) order.Details {
 		return order.Details{Documents: []order.Link{{Name: v.value("name"), URL: v.value("url")}}}
 	}),

@@ -172,7 +172,7 @@ var eventForms = []orderForm{{
 		return order.AccountChecked{State: order.ValidationState(v.value("state")), Detail: v.value("detail")}, nil
 	}),
 }, {
-	name: "submit", title: "Mark submitted", button: "Mark submitted", help: "Send the order to the carrier, then record that here.",
+	name: "submit", title: "Mark submitted", button: "Mark submitted", help: "Send the order to the carrier, then record the submission here.",
 	applies: func(o *orderData) bool { return o.changedBy(submitEvent(o)) }, fields: fixedFields(),
 	submit: recording("Order marked as submitted.", func(_ *visit, o *orderData) (order.Event, error) { return submitEvent(o), nil }),
 }, {
@@ -192,7 +192,7 @@ var eventForms = []orderForm{{
 	exceptionForm("jeopardy", "jeopardy", order.JeopardyOf, "The FOC date is at risk. This cancels an armed cutover."),
 	exceptionForm("conflict", "conflict", order.ConflictOf, "The port is disputed at the NPAC. This cancels an armed cutover."),
 	{
-		name: "clear", title: "Resolve exception", button: "Resolve", help: "Record how it was resolved. The cutover then needs to be armed again.",
+		name: "clear", title: "Resolve exception", button: "Resolve", help: "Record how the problem was resolved. The cutover then needs to be armed again.",
 		applies: func(o *orderData) bool { return clearable(o) != nil },
 		fields: func(o *orderData, _ clock) []field {
 			return []field{required("reason", "Resolution", ""), choice("kind", "Exception", "", clearable(o)...), sideField("Cleared by")}
@@ -292,7 +292,7 @@ func (f *orderForm) appliesTo(o *orderData) bool { return f.applies == nil || f.
 func (f *orderForm) blank(o *orderData, clk clock) *form {
 	shown := &form{Action: orderPath(o.view.Order) + "/" + f.name, Title: f.title, Help: f.help, Fields: f.fields(o, clk), Button: f.button, Class: cmp.Or(f.class, "main"), Key: newKey()}
 	if f.name == "submit" && len(o.view.Exceptions) > 0 {
-		shown.Title, shown.Button, shown.Help = "Mark resubmitted", "Mark resubmitted", "Correct the order and resubmit it to the carrier, then record that here."
+		shown.Title, shown.Button, shown.Help = "Mark resubmitted", "Mark resubmitted", "Correct the order and resubmit it to the carrier, then record the submission here."
 	}
 	return shown
 }

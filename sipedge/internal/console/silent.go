@@ -33,7 +33,7 @@ func silence(e *admin.FleetEdge, err error, now time.Time) string {
 		where = " Its admin API listens on " + e.Admin + "."
 	}
 	if since := away(e, now); since != "" {
-		return since + "." + where + " Check that sipedge is running there and can reach Redis. Until then, cutovers cannot be armed, canceled or rolled back. " +
+		return since + "." + where + " Check that sipedge is running there and can reach Redis. Until the edge responds, cutovers cannot be armed, canceled or rolled back. " +
 			fmt.Sprintf("If it is permanently gone: cutoverctl edges declare-off %s --reason \"its host is gone\"", brief.NameOf(e.Edge))
 	}
 	var gone *client.Unreachable

@@ -45,8 +45,8 @@ func exactText(t time.Time, clk clock) string {
 
 func notableText(n *admin.NotableCall, clk clock) string {
 	what := map[string]string{
-		"failed": "failed", "refused": "rejected by the edge", "held": "held until the edge was certain of the time",
-		"rescued": "rescued by the other side", "one_way": "one-way audio",
+		"failed": "failed", "refused": "rejected by the edge", "held": "held briefly because of clock uncertainty",
+		"rescued": "failed over to the other side", "one_way": "one-way audio",
 	}[n.What]
 	text := clk.at(n.At) + ", " + brief.Phone(n.PublicNumber) + ": " + what
 	switch {

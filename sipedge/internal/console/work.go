@@ -277,7 +277,7 @@ func (w *workItem) addCutoverStep(c *admin.Cutover, next command, by admin.Perso
 		act(batchStep("request", c.Cutover, "Request approval"), "Not armed", "request")
 	case next.verb == "reschedule":
 		w.Tone = "warn"
-		act(batchStep("reschedule", c.Cutover, "Reschedule"), "Its time has passed")
+		act(batchStep("reschedule", c.Cutover, "Reschedule"), "Scheduled time has passed")
 	case next.verb == "resume":
 		act(batchStep("resume", c.Cutover, "Resume"), "")
 	case w.urgency == problem && allows(c, "hold"):
