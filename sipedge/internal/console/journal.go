@@ -112,7 +112,8 @@ func (g *entryGroup) journalRow(clk clock) journalRow {
 	}
 	if !g.described {
 		r.Who, r.Class = "", "soft"
-		r.Text = cmp.Or(map[string]string{"proposed": "Fleet configuration change", "generation": "Redis was initialized, restarted or replaced", "reported": "Fleet recovery"}[first.Kind], brief.Upper(brief.Plain(first.Kind)))
+		r.Text = cmp.Or(map[string]string{"proposed": "Fleet configuration change", "generation": "Redis was initialized, restarted or replaced", "reported": "Fleet recovery"}[first.Kind],
+			brief.Upper(brief.Plain(first.Kind)))
 		r.Text = withReason(r.Text, clk.localize(detailOf(first).Text))
 	}
 	for _, e := range g.Entries {

@@ -125,7 +125,8 @@ var detailForms = []orderForm{{
 	}),
 }, {
 	name: "document", title: "Add document", button: "Add document", help: "sipedge stores a link, not the file. A document with the same name is replaced.",
-	fields: fixedFields(required("name", "Name", "For example, invoice or csr. If you name the document loa, its link is sent to the customer for signing."), field{Name: "url", Label: "Link", Type: "url", Required: true}),
+	fields: fixedFields(required("name", "Name", "For example, invoice or csr. If you name the document loa, its link is sent to the customer for signing."),
+		field{Name: "url", Label: "Link", Type: "url", Required: true}),
 	submit: adding("Document added.", func(v *visit, _ *orderData) order.Details {
 		return order.Details{Documents: []order.Link{{Name: v.value("name"), URL: v.value("url")}}}
 	}),
