@@ -90,7 +90,9 @@ func (b Blocked) Error() string {
 			all = append(all, fmt.Sprintf("%s was declared off, but may have used revision %s to route calls after %s. Restore that edge's journal. If it stopped before that time, record when: %s --stopped TIME",
 				o.Member, o.Revision, stamp(o.Differs), o.Member.OffCommand()))
 		case WhyWitness:
-			all = append(all, fmt.Sprintf("no active member of revision %s has reported, so later revisions may be missing. Start one of those edges, or if none is left: cutoverctl store init --reason \"no edge is left\"", o.Revision))
+			all = append(all, fmt.Sprintf("no active edge from revision %s has reported, so later changes may be missing. "+
+				"Start one of those edges, or if none is left: cutoverctl store init --reason \"no edge is left\"",
+				o.Revision))
 		default:
 			all = append(all, "Redis is not initialized, and no edge has data to recover. For a new installation: cutoverctl store init --reason \"initial setup\"; to restore a backup: cutoverctl restore FILE")
 		}

@@ -324,7 +324,7 @@ func (s *Store) Adopt() error {
 	case err != nil:
 		return err
 	case s.Committed == nil || s.liveBut(""):
-		return errors.New("cannot adopt the revision chain: it does not exist, or still has an active edge")
+		return errors.New("cannot adopt the stored cutover schedule: it does not exist, or its fleet still has an active edge")
 	}
 	s.Adopted = true
 	return nil

@@ -213,10 +213,11 @@ func (e Edge) predecessor(s *StoreSeen) (base *Revision, follows bool) {
 // its place from then on, and they say what holds after its last turn.
 func checkClock(p Pair, at routing.Interval) error {
 	if d := p.D(); !before(at.Latest, d) {
-		return fmt.Errorf("the change takes effect at %s, which may already have passed (allowing for clock error, it could be as late as %s); choose a later time", stamp(d), stamp(at.Latest))
+		return fmt.Errorf("the change takes effect at %s, which may already have passed (given clock error, the current time could be as late as %s); choose a later time", stamp(d), stamp(at.Latest))
 	}
 	if b := Behind(p.Committed, p.Prepared); !at.After(b) {
-		return fmt.Errorf("cannot remove a cutover whose last flip at %s may not have happened yet (allowing for clock error, it could be as early as %s); settle the cutover later", stamp(b), stamp(at.Earliest))
+		return fmt.Errorf("cannot remove a cutover whose last flip at %s may not have happened yet (given clock error, the current time could be as early as %s); settle the cutover later",
+			stamp(b), stamp(at.Earliest))
 	}
 	return nil
 }

@@ -58,12 +58,12 @@ func overridden(side routing.RoutingAuthority) func(*Auditor, *Decision) (string
 	return func(_ *Auditor, d *Decision) (string, bool) {
 		switch {
 		case d.Authority != side.String():
-			return "that override is for the other side", true
+			return "that kind of override routes calls to the opposite side", true
 		case d.OverrideFrom.IsZero() || d.OverrideUntil.IsZero():
 			return "", false
 		case d.Interval.Earliest.Before(d.OverrideFrom) || !d.Interval.Latest.Before(d.OverrideUntil):
 			return "the override applies from " + d.OverrideFrom.UTC().Format(time.RFC3339Nano) + " until " + d.OverrideUntil.UTC().Format(time.RFC3339Nano) +
-				", and the call was routed within " + span(d.Interval), true
+				", and the call was routed during " + span(d.Interval), true
 		}
 		return "", true
 	}
@@ -142,7 +142,7 @@ const chainWindow = 12 * time.Second
 // legacy call to the number has rung meanwhile.
 func (a *Auditor) chained(d *Decision) (string, bool) {
 	if len(d.Chain) < routing.LoopDepth-1 || d.Caller == "" {
-		return "there were too few preceding calls to indicate a loop, or the caller is anonymous", true
+		return "the caller was anonymous or there were too few preceding calls to indicate a loop", true
 	}
 	next := d
 	for _, call := range slices.Backward(d.Chain) {
@@ -154,7 +154,7 @@ func (a *Auditor) chained(d *Decision) (string, bool) {
 		case leg.Edge != d.Edge || leg.Number != d.Number || leg.Caller != d.Caller:
 			return "the preceding call " + call + " has a different edge, number or caller", true
 		case between < -nearby || between > chainWindow:
-			return "call " + call + " and the next call started too far apart, or out of order, to be a loop", true
+			return "call " + call + " and the next call cannot form a loop: they started too far apart or out of order", true
 		case a.heard(call, next.At.Add(-nearby)):
 			return "call " + call + " rang or ended before the next one arrived", true
 		}
@@ -210,7 +210,7 @@ func (a *Auditor) legOpen(d *Decision) (string, bool) {
 		}
 	}
 	if legs < want {
-		return "no matching outbound leg to the legacy side was open", true
+		return "no matching call to the legacy side was in progress", true
 	}
 	return "", true
 }

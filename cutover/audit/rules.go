@@ -135,7 +135,7 @@ func (a *Auditor) retry(d *Decision) {
 	if before := a.retries[key]; before != nil && before.Number == d.Number && before.Authority != d.Authority {
 		a.totals.StraddlingRetries++
 		if len(a.totals.Retries) < maxShown {
-			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s retried a call from %s to %s: routed first to %s (%s), then to %s (%s)",
+			a.totals.Retries = append(a.totals.Retries, Finding{"retry", fmt.Sprintf("trunk %s retried call %s to %s: routed first to %s (%s), then to %s (%s)",
 				d.Trunk, d.CallKey, d.Number, before.Authority, before.Because, d.Authority, d.Because), []string{before.Where, d.Where}})
 		}
 	}

@@ -97,7 +97,7 @@ func (d *Documents) page(ctx context.Context, args ...any) (docs []Document, cur
 	}
 	pairs, err := a.pairs("page")
 	if err != nil {
-		return nil, "", fmt.Errorf("ledger: %s: %w", d.kind, err)
+		return nil, "", fmt.Errorf("while accessing %s data: %w", d.kind, err)
 	}
 	for _, p := range pairs {
 		prefix, text, ok := strings.Cut(p[1], "\n")
@@ -168,7 +168,7 @@ func (l *Ledger) DocumentChanges(ctx context.Context, after FeedPosition) (Docum
 func (l *Ledger) LastDocumentChange(ctx context.Context) (uint64, error) {
 	last, err := l.rdb.XRevRangeN(ctx, l.keys.tag+"doc_changes", "+", "-", 1).Result()
 	if err != nil {
-		return 0, fmt.Errorf("ledger: document changes: %w", misfortune(l.rdb, err))
+		return 0, fmt.Errorf("while checking for changed documents: %w", misfortune(l.rdb, err))
 	}
 	if len(last) == 0 {
 		return 0, nil

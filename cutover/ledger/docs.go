@@ -29,7 +29,7 @@ const MaxDocument = 1 << 20
 // is an error.
 func (l *Ledger) Documents(kind string) (*Documents, error) {
 	if !kindForm.MatchString(kind) {
-		return nil, fmt.Errorf("ledger: invalid document kind %.60q: use lowercase letters, digits, dots and underscores", kind)
+		return nil, fmt.Errorf("invalid document kind %.60q: use lowercase letters, digits, dots and underscores", kind)
 	}
 	return &Documents{l, kind}, nil
 }
@@ -87,10 +87,10 @@ type Change struct {
 // *OperationError.
 func (d *Documents) Write(ctx context.Context, c Change) (uint64, error) {
 	if err := checkID(c.ID, c.Operation); err != nil {
-		return 0, fmt.Errorf("ledger: %s: %w", d.kind, err)
+		return 0, fmt.Errorf("while accessing %s data: %w", d.kind, err)
 	}
 	if len(c.Bytes) > MaxDocument {
-		return 0, fmt.Errorf("ledger: %s %s: %d bytes exceed the limit of %d", d.kind, c.ID, len(c.Bytes), MaxDocument)
+		return 0, fmt.Errorf("%s %s: %d bytes exceed the limit of %d", d.kind, c.ID, len(c.Bytes), MaxDocument)
 	}
 	verb := "put"
 	if c.Bytes == nil {
@@ -100,7 +100,7 @@ func (d *Documents) Write(ctx context.Context, c Change) (uint64, error) {
 	}
 	note, err := c.Note.args()
 	if err != nil {
-		return 0, fmt.Errorf("ledger: %s %s: %w", d.kind, c.ID, err)
+		return 0, fmt.Errorf("%s %s: %w", d.kind, c.ID, err)
 	}
 	mark := fingerprint(d.kind, verb, c.ID, c.Expect.arg(), string(c.Bytes))
 	args := append([]any{verb, c.ID, c.Expect.arg(), string(c.Bytes), c.Operation, mark}, note...)
@@ -112,7 +112,7 @@ func (d *Documents) Write(ctx context.Context, c Change) (uint64, error) {
 		case "absent":
 			return 0, nil
 		}
-		err = fmt.Errorf("ledger: %s: %w", d.kind, err)
+		err = fmt.Errorf("while accessing %s data: %w", d.kind, err)
 	}
 	return a.number("revision"), withOperation(err, c.Operation)
 }
@@ -134,7 +134,7 @@ func (d *Documents) Read(ctx context.Context, id string) (Document, bool, error)
 func (d *Documents) All(ctx context.Context) ([]Document, error) {
 	all, err := d.Scan(ctx)
 	if i := slices.IndexFunc(all, func(doc Document) bool { return doc.Revision == 0 }); i >= 0 {
-		return nil, fmt.Errorf("ledger: %s: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is not a valid document", all[i].ID)})
+		return nil, fmt.Errorf("while accessing %s data: %w", d.kind, &feed.KeyError{Key: d.ledger.keys.docs(d.kind), Problem: fmt.Sprintf("field %.80q is not a valid document", all[i].ID)})
 	}
 	return all, err
 }
@@ -171,7 +171,7 @@ type Event struct {
 // 100,000 or so are kept.
 func (l *Ledger) Tell(ctx context.Context, e Event) error {
 	if !kindForm.MatchString(e.Kind) {
-		return fmt.Errorf("ledger: invalid event kind %.60q: use lowercase letters, digits, dots and underscores", e.Kind)
+		return fmt.Errorf("invalid event kind %.60q: use lowercase letters, digits, dots and underscores", e.Kind)
 	}
 	flat := []string{"kind", e.Kind, "cutover", string(e.Cutover), "order", e.Order, "detail", e.Detail}
 	args := []any{e.Operation, fingerprint(flat...)}

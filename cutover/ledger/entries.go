@@ -92,7 +92,7 @@ func (l *Ledger) entries(ctx context.Context, after string, most int) ([]Entry, 
 	for _, row := range a.tables["page"] {
 		e, err := readEntry(row)
 		if err != nil {
-			return nil, Head{}, fmt.Errorf("ledger: journal: %w", err)
+			return nil, Head{}, fmt.Errorf("while reading the journal: %w", err)
 		}
 		all = append(all, e)
 	}
@@ -156,7 +156,7 @@ func (c *Chain) Add(e *Entry) {
 	case !c.started:
 		c.Whole = e.Previous == ""
 	case e.Previous != c.Head.Hash:
-		c.breaks(e, fmt.Sprintf("does not link to %s: an intervening entry was removed, or modified and rehashed", c.Head.ID))
+		c.breaks(e, fmt.Sprintf("does not link to %s: an earlier entry was removed, or was modified and rehashed", c.Head.ID))
 	case generation == was && seq != before+1:
 		c.breaks(e, fmt.Sprintf("entries are missing between %s and this one", c.Head.ID))
 	case generation != was && (generation < was || seq != 1 || e.Kind() != "generation"):

@@ -9,7 +9,7 @@ import (
 //go:embed scripts/read_back.lua
 var readBackSource string
 
-var readBackStep = script("journal", readBackSource)
+var readBackStep = script("reading the journal", readBackSource)
 
 // EntriesBefore reads at most limit journal entries that precede the entry with the given ID,
 // newest first. An empty ID starts at the end of the journal.
@@ -25,7 +25,7 @@ func (l *Ledger) EntriesBefore(ctx context.Context, id string, limit int) ([]Ent
 	all := make([]Entry, len(a.tables["page"]))
 	for i, row := range a.tables["page"] {
 		if all[i], err = readEntry(row); err != nil {
-			return nil, fmt.Errorf("ledger: journal: %w", err)
+			return nil, fmt.Errorf("while reading the journal: %w", err)
 		}
 	}
 	return all, nil

@@ -18,7 +18,7 @@ type UnrecoveredError struct {
 
 func (e *UnrecoveredError) Error() string {
 	if e.Changed {
-		return "Redis was restarted, promoted or flushed, and no edge has started recovering it; check that the edges can reach Redis"
+		return "Redis was restarted, promoted or flushed, and no edge has started recovery; check that the edges can reach Redis"
 	}
 	return "Redis is recovering or not initialized; to see what it is waiting for: cutoverctl store status"
 }
@@ -44,7 +44,7 @@ func (e *ExistsError) Error() string {
 		return fmt.Sprintf("Redis lost its data, and the edges are restoring it (reported so far: %s); wait for the recovery to finish", list(e.Reported))
 	}
 	if e.Live {
-		return fmt.Sprintf("Redis is already initialized, and revision %d (%s) still has an active edge; start that edge, or declare it off first", e.Number, e.Committed)
+		return fmt.Sprintf("Redis is already initialized, and revision %d (%s) still lists an edge as a fleet member; start that edge, or declare it off first", e.Number, e.Committed)
 	}
 	if e.Number == 0 {
 		return "Redis is already initialized; start an edge"
@@ -58,9 +58,10 @@ type GenerationError struct{ Store, Caller cutover.Generation }
 
 func (e *GenerationError) Error() string {
 	if e.Caller.Above(e.Store) {
-		return fmt.Sprintf("this Redis instance may be a former primary: it is at generation %s, but the fleet is at %s. It will be ignored until it recovers to a newer generation. Check that redis.addresses points to the current primary", e.Store, e.Caller)
+		return fmt.Sprintf("this Redis instance may be a former primary: its data (generation %s) is older than the fleet's (generation %s). "+
+			"The edges ignore it until it is recovered. Check that redis.addresses points to the current primary", e.Store, e.Caller)
 	}
-	return fmt.Sprintf("Redis is at generation %s, but the request was for %s; try again", e.Store, e.Caller)
+	return fmt.Sprintf("Redis started a new recovery (generation %s) after this request was prepared (generation %s); try again", e.Store, e.Caller)
 }
 
 // PendingError says that another proposal is under way: one at a time.
@@ -129,7 +130,7 @@ func (e *MemberError) Error() string {
 	case "off":
 		return fmt.Sprintf("edge %s was declared off and must rejoin with a new identity", e.Edge)
 	}
-	return fmt.Sprintf("edge %s is not a member of this revision; it must join the fleet first", e.Edge)
+	return fmt.Sprintf("edge %s is not a fleet member for this change; it must join the fleet first", e.Edge)
 }
 
 // OverlapError refuses a number that is in another cutover.
@@ -218,7 +219,7 @@ func (e *ConflictError) Error() string {
 	if e.Current != 0 {
 		is = fmt.Sprintf("it is at revision %d", e.Current)
 	}
-	return fmt.Sprintf("%s %.80s was changed concurrently: expected %s, but %s; reload it and try again", e.Kind, e.ID, e.Expected, is)
+	return fmt.Sprintf("%s %.80s was changed by another request (expected %s, but %s); reload it and try again", e.Kind, e.ID, e.Expected, is)
 }
 
 // OperationError says that an operation id was used before for something else.
@@ -235,7 +236,7 @@ type FullError struct {
 }
 
 func (e *FullError) Error() string {
-	return fmt.Sprintf("reached the limit of %d %s; check for a client that is creating too many", e.Most, e.What)
+	return fmt.Sprintf("reached the limit of %d %s; check whether a client is creating too many", e.Most, e.What)
 }
 
 func clockTime(t time.Time) string {

@@ -9,7 +9,7 @@ import (
 func (l *Ledger) Exists(ctx context.Context) (bool, error) {
 	n, err := l.rdb.Exists(ctx, l.keys.tag+"state").Result()
 	if err != nil {
-		return false, fmt.Errorf("ledger: %w", misfortune(l.rdb, err))
+		return false, fmt.Errorf("while checking for existing data: %w", misfortune(l.rdb, err))
 	}
 	return n > 0, nil
 }

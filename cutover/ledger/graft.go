@@ -17,7 +17,7 @@ const restoredKind = "journal_restored"
 func (l *Ledger) Lacks(ctx context.Context, head Head) (bool, error) {
 	generation, seq, ok := entryNumber(head.ID)
 	if !ok || seq == 0 {
-		return false, fmt.Errorf("ledger: invalid journal entry ID %.40q", head.ID)
+		return false, fmt.Errorf("invalid journal entry ID %.40q", head.ID)
 	}
 	oldest, current, err := l.entries(ctx, "", 1)
 	if now, _, _ := entryNumber(current.ID); err != nil || len(oldest) == 0 || now <= generation {
@@ -37,7 +37,7 @@ func (l *Ledger) StageJournal(ctx context.Context, first bool, entries []Entry) 
 	for i := range entries {
 		e := &entries[i]
 		if e.Sum() != e.Hash {
-			return fmt.Errorf("ledger: journal entry %.40s does not match its hash", e.ID)
+			return fmt.Errorf("journal entry %.40s does not match its hash", e.ID)
 		}
 		flat := []string{e.ID, "previous", e.Previous, "hash", e.Hash}
 		for _, f := range e.Fields {
@@ -64,7 +64,7 @@ func (l *Ledger) GraftJournal(ctx context.Context, who string, head Head) error 
 	for {
 		switch a, err := l.graft(ctx, "finish", strconv.Itoa(page), who, head.ID); {
 		case a.text["more"] == "nothing":
-			return errors.New("ledger: no journal entries are staged")
+			return errors.New("no journal entries were uploaded for the restore")
 		case err != nil || a.text["more"] == "":
 			return err
 		}

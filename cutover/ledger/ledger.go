@@ -85,7 +85,7 @@ func (l *Ledger) run(ctx context.Context, r request) (answer, Replicas, error) {
 		if cluster, ok := l.rdb.(*redis.ClusterClient); ok && !errors.Is(err, context.Canceled) {
 			cluster.ReloadState(ctx)
 		}
-		return answer{}, Replicas{}, fmt.Errorf("ledger: %s: %w", r.step.name, misfortune(l.rdb, err))
+		return answer{}, Replicas{}, fmt.Errorf("while %s: %w", r.step.name, misfortune(l.rdb, err))
 	}
 	a, err := readAnswer(reply)
 	if err == nil && l.heard != nil {
@@ -95,7 +95,7 @@ func (l *Ledger) run(ctx context.Context, r request) (answer, Replicas, error) {
 		err = l.refusal(a, r)
 	}
 	if err != nil {
-		return a, Replicas{}, fmt.Errorf("ledger: %s: %w", r.step.name, err)
+		return a, Replicas{}, fmt.Errorf("while %s: %w", r.step.name, err)
 	}
 	return a, Replicas{Connected: int(a.number("replicas")), Have: have}, nil
 }
@@ -238,7 +238,7 @@ func (l *Ledger) remember(id cutover.RevisionID, r *cutover.Revision, err error)
 		err = fmt.Errorf("the stored content belongs to revision %s", r.ID)
 	}
 	if err != nil {
-		return nil, &feed.KeyError{Key: l.keys.all[1], Problem: fmt.Sprintf("body of %s: %v", id, err)}
+		return nil, &feed.KeyError{Key: l.keys.all[1], Problem: fmt.Sprintf("content of revision %s: %v", id, err)}
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -57,7 +57,7 @@ func (l *Ledger) List(ctx context.Context, id cutover.ListID) (cutover.List, err
 	for part, parts := 0, 1; part < parts; part++ {
 		a, _, err := l.run(ctx, request{step: listStep, key: l.keys.list(id), args: []any{"get", part}})
 		if refused, ok := spoken(err); ok && refused.word == "unlisted" {
-			err = fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: "not found in Redis; submit it again"})
+			err = fmt.Errorf("while reading a number list: %w", &ListError{List: id, Problem: "not found in Redis; submit it again"})
 		}
 		if err != nil {
 			return cutover.List{}, err
@@ -67,7 +67,8 @@ func (l *Ledger) List(ctx context.Context, id cutover.ListID) (cutover.List, err
 	}
 	list, err := cutover.DecodeList(id, text.Bytes())
 	if err != nil {
-		return cutover.List{}, fmt.Errorf("ledger: list: %w", &ListError{List: id, Problem: fmt.Sprintf("the copy in Redis is corrupt (%v); delete the Redis key %s and submit the list again", err, l.keys.list(id))})
+		return cutover.List{}, fmt.Errorf("while reading a number list: %w", &ListError{List: id,
+			Problem: fmt.Sprintf("the copy in Redis is corrupt (%v); delete the Redis key %s and submit the list again", err, l.keys.list(id))})
 	}
 	return list, nil
 }
@@ -116,22 +117,22 @@ func (l *Ledger) claim(ctx context.Context, p Proposal, c *cutover.Cutover) (tak
 			}
 			continue
 		case ok && refused.word == "relisted":
-			return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "the cutover already has different numbers; cancel it and plan a new one"})
+			return nil, fmt.Errorf("while reserving the numbers: %w", &ListError{c.List, c.ID, "the cutover already exists with a different list of numbers; cancel it and plan a new one"})
 		case ok && refused.word == "overlap":
-			return nil, fmt.Errorf("ledger: claim: %w", &OverlapError{c.ID, cutover.ID(refused.text["other"]), refused.text["number"], int(refused.number("count"))})
+			return nil, fmt.Errorf("while reserving the numbers: %w", &OverlapError{c.ID, cutover.ID(refused.text["other"]), refused.text["number"], int(refused.number("count"))})
 		case err != nil:
 			return nil, err
 		}
 		taken = append(taken, linesOf[cutover.ID](a.text["taken"])...)
 		if a.text["next"] == a.text["parts"] {
 			if n := a.number("count"); int(n) != c.Count {
-				return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("contains %d numbers, not %d; correct the count", n, c.Count)})
+				return nil, fmt.Errorf("while reserving the numbers: %w", &ListError{c.List, c.ID, fmt.Sprintf("contains %d numbers, not %d; correct the count", n, c.Count)})
 			}
 			return taken, nil
 		}
 		part = a.text["next"]
 	}
-	return nil, fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "another change keeps claiming the same numbers; wait for it to finish and try again"})
+	return nil, fmt.Errorf("while reserving the numbers: %w", &ListError{c.List, c.ID, "another change is reserving the same numbers; wait for it to finish and try again"})
 }
 
 // bring uploads a list that the store lacks, from whoever has it.
@@ -141,11 +142,11 @@ func (l *Ledger) bring(ctx context.Context, p Proposal, c *cutover.Cutover) erro
 		return l.PutList(ctx, p.Lists[i])
 	}
 	if l.opts.Lists == nil {
-		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, "not found in Redis or in this request; submit it again"})
+		return fmt.Errorf("while reserving the numbers: %w", &ListError{c.List, c.ID, "not found in Redis or in this request; submit it again"})
 	}
 	list, err := l.opts.Lists(c.List)
 	if err != nil {
-		return fmt.Errorf("ledger: claim: %w", &ListError{c.List, c.ID, fmt.Sprintf("not found in Redis or on this edge (%v); submit it again", err)})
+		return fmt.Errorf("while reserving the numbers: %w", &ListError{c.List, c.ID, fmt.Sprintf("not found in Redis or on this edge (%v); submit it again", err)})
 	}
 	return l.PutList(ctx, list)
 }
@@ -164,7 +165,7 @@ func (l *Ledger) meet(ctx context.Context, p Proposal, a, b *cutover.Cutover) er
 	if !ok {
 		return nil // another had taken them in between
 	}
-	return fmt.Errorf("ledger: claim: %w", &OverlapError{a.ID, b.ID, n.String(), 1})
+	return fmt.Errorf("while reserving the numbers: %w", &OverlapError{a.ID, b.ID, n.String(), 1})
 }
 
 // Swept is what a sweep took away.

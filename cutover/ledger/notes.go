@@ -47,7 +47,7 @@ func (l *Ledger) Note(ctx context.Context, operation string, n Note) (string, er
 		err = errors.New("journal: the entry has no kind")
 	}
 	if err != nil {
-		return "", fmt.Errorf("ledger: %w", err)
+		return "", fmt.Errorf("while recording an event: %w", err)
 	}
 	mark := fingerprint(n.Kind, n.Who, string(n.Cutover), n.Order, n.Detail)
 	a, _, err := l.run(ctx, request{step: noteStep, args: append([]any{operation, mark}, args...)})
@@ -75,7 +75,7 @@ const beatsLast = 7 * 24 * time.Hour
 // Beat keeps an edge's heartbeat. It works before recovery.
 func (l *Ledger) Beat(ctx context.Context, edge cutover.MemberID, bytes []byte) error {
 	if err := edge.Check(); err != nil {
-		return fmt.Errorf("ledger: heartbeat: %w", err)
+		return fmt.Errorf("while exchanging heartbeats: %w", err)
 	}
 	_, _, err := l.run(ctx, request{step: beatStep, args: []any{string(edge), string(bytes), strconv.FormatInt(beatsLast.Microseconds(), 10)}})
 	return err
@@ -89,7 +89,7 @@ func (l *Ledger) Beats(ctx context.Context) ([]Beat, error) {
 	}
 	pairs, err := a.pairs("page")
 	if err != nil {
-		return nil, fmt.Errorf("ledger: heartbeat: %w", err)
+		return nil, fmt.Errorf("while exchanging heartbeats: %w", err)
 	}
 	var all []Beat
 	for _, p := range pairs {

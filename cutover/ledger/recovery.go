@@ -23,7 +23,7 @@ func (l *Ledger) Init(ctx context.Context, number uint64, who string) (cutover.G
 	if err != nil {
 		return cutover.Generation{}, Replicas{}, err
 	}
-	exists := func(e ExistsError) error { return fmt.Errorf("ledger: store init: %w", &e) }
+	exists := func(e ExistsError) error { return fmt.Errorf("while initializing Redis: %w", &e) }
 	if s.Recovered || s.Committed != nil {
 		e := ExistsError{}
 		if s.Committed != nil {
@@ -72,11 +72,11 @@ func (l *Ledger) BeginAt(ctx context.Context, number uint64, over cutover.Genera
 // generation.
 func (l *Ledger) Report(ctx context.Context, r cutover.Report, seen Head) error {
 	if err := r.Member.Check(); err != nil {
-		return fmt.Errorf("ledger: report: %w", err)
+		return fmt.Errorf("while reporting for recovery: %w", err)
 	}
 	text, err := json.Marshal(r)
 	if err != nil {
-		return fmt.Errorf("ledger: report: %w", err)
+		return fmt.Errorf("while reporting for recovery: %w", err)
 	}
 	prepared, number := "", ""
 	if r.Prepared != nil {
@@ -111,7 +111,7 @@ func (l *Ledger) recover(ctx context.Context, g cutover.Generation, who string, 
 			return have, err
 		}
 	}
-	return Replicas{}, errors.New("ledger: cannot recover the cutover schedule while the edges are still sending their copies; try again")
+	return Replicas{}, errors.New("cannot recover the cutover schedule while the edges are still sending their copies; try again")
 }
 
 // Adopt is the operator's word that no member of the chain is left, their disks
@@ -126,7 +126,7 @@ func (l *Ledger) decide(ctx context.Context, g cutover.Generation, e *gathered, 
 	e.barrier.Begin = who != ""
 	v, blocked := e.barrier.Verdict(e.now)
 	if len(blocked) > 0 {
-		return Replicas{}, fmt.Errorf("ledger: recover: %w", blocked)
+		return Replicas{}, fmt.Errorf("while recovering the schedule: %w", blocked)
 	}
 	return l.apply(ctx, g, e, v, who)
 }
@@ -180,7 +180,7 @@ func (l *Ledger) evidence(ctx context.Context) (*gathered, error) {
 			}
 		}
 		if err != nil {
-			return nil, fmt.Errorf("ledger: recover: %w", &feed.KeyError{Key: l.keys.tag + table, Problem: err.Error()})
+			return nil, fmt.Errorf("while recovering the schedule: %w", &feed.KeyError{Key: l.keys.tag + table, Problem: err.Error()})
 		}
 	}
 	return e, nil
@@ -203,7 +203,7 @@ func (l *Ledger) apply(ctx context.Context, g cutover.Generation, e *gathered, v
 	if v.Base != nil {
 		var err error
 		if body, err = v.Base.Encode(); err != nil {
-			return Replicas{}, fmt.Errorf("ledger: recover: %w", err)
+			return Replicas{}, fmt.Errorf("while recovering the schedule: %w", err)
 		}
 		id, meta = v.Base.ID, metaOf(nil, v.Base)
 	}
@@ -224,7 +224,7 @@ func (l *Ledger) apply(ctx context.Context, g cutover.Generation, e *gathered, v
 	abortText, err := json.Marshal(aborts)
 	overText, also := json.Marshal(over)
 	if err := errors.Join(err, also); err != nil {
-		return Replicas{}, fmt.Errorf("ledger: recover: %w", err)
+		return Replicas{}, fmt.Errorf("while recovering the schedule: %w", err)
 	}
 	_, have, err := l.run(ctx, request{step: recoverStep, generation: g, wait: true,
 		args: []any{e.version, micros(v.Before), string(id), string(body), meta, string(abortText), string(overText), who}})

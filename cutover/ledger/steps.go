@@ -40,11 +40,11 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 	// Whether a member is off is for the store to say, at the instant it counts.
 	someoneOff := func(m cutover.MemberID) bool { return !p.Revision.Has(m) }
 	if err := errors.Join(p.Revision.Validate(), p.Revision.Follows(p.Previous, someoneOff)); err != nil {
-		return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
+		return Proposed{}, fmt.Errorf("while proposing a change: %w", err)
 	}
 	text, err := p.Revision.Encode()
 	if err != nil {
-		return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
+		return Proposed{}, fmt.Errorf("while proposing a change: %w", err)
 	}
 	now := ""
 	if p.Revision.Floats() {
@@ -54,7 +54,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 	short := full
 	if delta.Worthwhile(p.Previous, p.Revision) && p.Revision.Number%checkpointEvery != 0 {
 		if short, err = full.abbreviate(p.Previous, p.Revision); err != nil {
-			return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
+			return Proposed{}, fmt.Errorf("while proposing a change: %w", err)
 		}
 	}
 	send := func(t *proposalText) (answer, error) {
@@ -74,8 +74,8 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 			switch refused.word {
 			case "unclaimed":
 				if try == tries {
-					return Proposed{}, fmt.Errorf("ledger: propose: %w", &ListError{cutover.ListID(refused.text["list"]), cutover.ID(refused.text["cutover"]),
-						"another change keeps claiming the same numbers; wait for it to finish and try again"})
+					return Proposed{}, fmt.Errorf("while proposing a change: %w", &ListError{cutover.ListID(refused.text["list"]), cutover.ID(refused.text["cutover"]),
+						"another change is reserving the same numbers; wait for it to finish and try again"})
 				}
 				if err := l.claimAll(ctx, p, linesOf[cutover.ID](refused.text["cutovers"])); err != nil {
 					return Proposed{}, err
@@ -86,7 +86,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 			case "aborted":
 				err = &AbortedError{p.Revision.ID, refused.text["why"]}
 			}
-			return Proposed{}, fmt.Errorf("ledger: propose: %w", err)
+			return Proposed{}, fmt.Errorf("while proposing a change: %w", err)
 		}
 		if err != nil {
 			return Proposed{}, err
@@ -135,7 +135,7 @@ func outcomeError(s step, id cutover.RevisionID, err error) error {
 	case "too_early":
 		err = &EarlyError{id, a.at("deadline")}
 	}
-	return fmt.Errorf("ledger: %s: %w", s.name, err)
+	return fmt.Errorf("while %s: %w", s.name, err)
 }
 
 // Right is by what right a pending revision is aborted.
@@ -166,7 +166,7 @@ func (l *Ledger) Refuse(ctx context.Context, g cutover.Generation, edge cutover.
 // recovery, once a generation has begun.
 func (l *Ledger) DeclareOff(ctx context.Context, edge cutover.MemberID, who, reason string, stopped time.Time) (Replicas, error) {
 	if err := edge.Check(); err != nil {
-		return Replicas{}, fmt.Errorf("ledger: declare off: %w", err)
+		return Replicas{}, fmt.Errorf("while declaring an edge off: %w", err)
 	}
 	_, have, err := l.run(ctx, request{step: offStep, wait: true, args: []any{string(edge), who, reason, micros(whole(stopped)), ""}})
 	return have, err
@@ -177,7 +177,7 @@ func (l *Ledger) DeclareOff(ctx context.Context, edge cutover.MemberID, who, rea
 // on to witness the joining of those who come after it.
 func (l *Ledger) Leave(ctx context.Context, g cutover.Generation, edge cutover.MemberID, stopped time.Time) (Replicas, error) {
 	if err := edge.Check(); err != nil {
-		return Replicas{}, fmt.Errorf("ledger: leave: %w", err)
+		return Replicas{}, fmt.Errorf("while leaving the fleet: %w", err)
 	}
 	_, have, err := l.run(ctx, request{step: offStep, generation: g, wait: true, args: []any{string(edge), string(edge), "left", micros(whole(stopped)), "leave"}})
 	return have, err

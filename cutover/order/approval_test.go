@@ -157,7 +157,7 @@ func TestWhoMayDoWhat(t *testing.T) {
 func TestRehearsalsFail(t *testing.T) {
 	now := at("2026-03-02T15:00:00Z")
 	for want, spoil := range map[string]func(*Rehearsal){
-		"no edge took part": func(r *Rehearsal) { r.Edges = nil },
+		"no edge participated":                              func(r *Rehearsal) { r.Edges = nil },
 		"e1: at the flip, only 2 of 3 numbers were checked": func(r *Rehearsal) { r.Edges[0].Asked[1].Right = 2 },
 		"e1: before the flip, +12025550100: route wrong":    func(r *Rehearsal) { r.Edges[0].Asked[0].Wrong = []WrongDecision{{12025550100, "route wrong"}} },
 		"e1: routing after the flip was not checked":        func(r *Rehearsal) { r.Edges[0].Asked = r.Edges[0].Asked[:2] },
@@ -189,7 +189,7 @@ func TestEdits(t *testing.T) {
 	if err != nil || edited.Revision != 2 || len(edited.Numbers) != 2 {
 		t.Fatal(edited, err)
 	}
-	if _, err := edited.Edit(next); err == nil || !strings.Contains(err.Error(), "another operator edited it") {
+	if _, err := edited.Edit(next); err == nil || !strings.Contains(err.Error(), "another operator edited the order") {
 		t.Error(err)
 	}
 	claims := edited

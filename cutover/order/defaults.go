@@ -115,7 +115,7 @@ func (d *Defaults) nameOrder(o *Order, r report) {
 	}
 	for _, n := range o.Numbers {
 		if other, ok := d.InOrder(n); ok && other != o.ID {
-			r.addf("numbers", "use that order's ID to edit it, or remove the number", "%s is already in order %s", n, other)
+			r.addf("numbers", "to edit that order, use its ID; otherwise remove the number", "%s is already in order %s", n, other)
 			return
 		}
 	}

@@ -21,7 +21,7 @@ const (
 // Details are what people and carriers keep beside an order. They change nothing about its
 // calls. What is to be added has the same form.
 type Details struct {
-	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Without an address, no messages are sent."`
+	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Messages are sent only if an address is set."`
 	AtCarrier *CarrierLink `json:"at_carrier,omitempty" doc:"The corresponding order at the carrier."`
 	PartOf    ID           `json:"part_of,omitempty" doc:"The original order, if this order was split from another." example:"o-1007"`
 	Comments  []Comment    `json:"comments,omitempty"`
@@ -53,7 +53,7 @@ type Comment struct {
 
 // Link is a paper that lies elsewhere.
 type Link struct {
-	Name   string    `json:"name" doc:"The document's name. The link named loa is sent to the customer to sign the LOA." example:"loa"`
+	Name   string    `json:"name" doc:"The document's name. If the name is loa, the link is sent to the customer for signing." example:"loa"`
 	URL    string    `json:"url"`
 	SHA256 string    `json:"sha256,omitempty" doc:"The SHA-256 hash of the document, in hex."`
 	At     time.Time `json:"at,omitzero"`
@@ -174,7 +174,7 @@ func (d Details) Add(more Details, by string, now time.Time) (Details, error) {
 		d.Documents = put(d.Documents, l, func(have Link) bool { return have.Name == l.Name })
 	}
 	if len(d.Documents) > maxDocuments {
-		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("an order can have at most %d documents", maxDocuments), Remedy: "replace a document that is no longer needed by reusing its name"}}
+		return d, Mistakes{{Path: "documents", Problem: fmt.Sprintf("an order can have at most %d documents", maxDocuments), Remedy: "to replace a document that you no longer need, reuse its name"}}
 	}
 	for _, s := range more.Services {
 		s.At, s.By = now.UTC(), by

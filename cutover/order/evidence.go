@@ -123,10 +123,10 @@ func (t Tally) add(p *Plan, numbers Numbers, s Signal) (Tally, Verdict) {
 			if !known && len(t.Early) < maxEarly {
 				t.Early = append(slices.Clone(t.Early), s.Originator)
 			}
-			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "the call arrived without forwarding before the window opened"}
+			return t, Verdict{News: !known, Early: len(t.Early) >= leastOriginators, Why: "the call arrived directly (not forwarded) before the window opened"}
 		case known || len(t.Early) == maxEarly:
 			t.Ignored++
-			return t, Verdict{Why: s.Originator + " was already sending calls without forwarding before the window opened, so its calls are not evidence of the port"}
+			return t, Verdict{Why: s.Originator + " was already sending calls directly before the window opened, so its calls are not evidence of the port"}
 		}
 	}
 	if why := refusal(p, numbers, &s); why != "" {
@@ -169,7 +169,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	case s.Originator == "":
 		return "the originating network is unknown"
 	case s.Kind == NativeIngress && s.Forwarded:
-		return "the call was forwarded, so the old side still serves the number"
+		return "the call was forwarded, so the old provider still serves the number"
 	case s.Kind == NativeIngress && s.OnNet:
 		return "the call originated on the gaining provider's network, which can deliver calls to a number before it is ported"
 	}

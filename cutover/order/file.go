@@ -101,7 +101,7 @@ func (d *decoder) untold(o *Order) {
 		"activated": !o.Activated.IsZero(), "waiting": o.Waiting != nil, "revision": o.Revision != 0, "exceptions": o.Exceptions != nil,
 	} {
 		if given {
-			r.at(d.line(join(r.path, key)), r.path, key+" is read-only", "remove it, and record changes with cutoverctl orders")
+			r.at(d.line(join(r.path, key)), r.path, key+" is read-only", "remove it, and use the cutoverctl orders commands to record changes")
 		}
 	}
 }

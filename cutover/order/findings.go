@@ -80,7 +80,7 @@ func Catalogue() []Known { return slices.Clone(catalogue) }
 var catalogue = []Known{
 	// Papers.
 	{"document_invalid", Error, "The order or the plan has a missing or invalid field."},
-	{"state_not_armable", Error, "The order is not in a porting state that allows arming."},
+	{"state_not_armable", Error, "The order's porting state does not allow arming."},
 	{"exception_open", Error, "The order has an open rejection, jeopardy or conflict."},
 	{"account_not_validated", Error, "The losing provider has not validated the account."},
 	{"loa_missing", Error, "The order has no LOA."},
@@ -94,15 +94,15 @@ var catalogue = []Known{
 	{"flip_before_foc", Warning, "The flip is scheduled before the FOC time."},
 	{"flip_long_after_foc", Warning, "The flip is more than 30 minutes after the FOC, so the losing provider may already have disconnected the numbers."},
 	{"flip_before_leaving", Warning, "A port-out flips before its FOC time, so calls would be rejected while the numbers are still in service."},
-	{"flip_soon_after_leaving", Warning, "A port-out flips less than 10 days after its FOC, while some carriers may still send calls."},
+	{"flip_soon_after_leaving", Warning, "A port-out flips less than 10 days after its FOC date, when some carriers may still be sending calls to the edge."},
 	{"outside_carrier_hours", Warning, "The flip is outside the gaining carrier's activation hours."},
 	{"connection_missing", Warning, "The gaining carrier has no SIP connection for some of the numbers."},
 	{"connection_unexpected", Warning, "The gaining carrier will deliver calls to a SIP connection that is not configured."},
 	{"emergency_open", Warning, "The E911 addresses are not confirmed."},
-	{"checklist_open", Warning, "CNAM, messaging, directory listings or call forwarding are still open."},
+	{"checklist_open", Warning, "Work on CNAM, messaging, directory listings or call forwarding is not finished."},
 
 	// Times.
-	{"wall_time_wrong", Error, "A local time is invalid in its time zone, such as one that daylight saving time skips or repeats."},
+	{"wall_time_wrong", Error, "A local time is invalid in its time zone, for example because a daylight saving change skips or repeats it."},
 	{"wall_time_moved", Error, "The time zone's rules changed after a time was entered."},
 	{"window_over", Error, "The cutover window has closed, or closes too soon to arm."},
 	{"flip_too_soon", Error, "The flip time has passed, or is too soon for every edge to acknowledge it."},
@@ -120,7 +120,7 @@ var catalogue = []Known{
 	{"number_type_differs", Error, "A record's number_type differs from the order's."},
 	{"number_in_cutover", Error, "A number is already in another active cutover."},
 	{"number_in_order", Error, "A number is already in another open order."},
-	{"authority_contradicts", Error, "A record's routing_authority is not the side that the cutover starts from."},
+	{"authority_contradicts", Error, "A record's routing_authority does not match the cutover's starting side."},
 	{"state_contradicts", Error, "A record's porting_state differs from the order's."},
 	{"customer_missing", Error, "A number that is porting in has no customer_assignment."},
 	{"customer_differs", Error, "A number is assigned to a customer other than the one on the order."},
@@ -147,7 +147,7 @@ var catalogue = []Known{
 	{"no_rollback_plan", Warning, "The plan does not say when to roll back or who decides."},
 	{"test_number_elsewhere", Error, "A test number is not in the order."},
 	{"no_test_carrier", Warning, "The plan requires test calls through a carrier, but no edge has a test carrier."},
-	{"no_rescue_route", Warning, "The plan relies on a rescue that the route does not allow."},
+	{"no_rescue_route", Warning, "The plan enables rescue (retrying failed calls on the other side), but the route does not allow it."},
 
 	// The fleet.
 	{"store_unrecovered", Error, "Redis is recovering, so cutovers cannot be changed."},
@@ -160,7 +160,7 @@ var catalogue = []Known{
 	{clockUnsynchronized, Warning, "An edge's host has no synchronized clock. This warning does not have to be accepted."},
 	{"edge_table_old", Error, "An edge's number records may be out of date."},
 	{"edge_too_old", Error, "An edge runs a release that does not support per-number destinations or switches."},
-	{"guard_small", Error, "The fleet's guard time is too short for the current clock error."},
+	{"guard_small", Error, "The fleet's guard time (its safety margin) is too short for the current clock error."},
 }
 
 func finding(name string) (Known, bool) {

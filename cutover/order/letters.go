@@ -107,7 +107,7 @@ func NewLetters(own map[MessageKind]string) (*Letters, error) {
 	}
 	for kind, text := range own {
 		if _, known := usualLetters[kind]; !known {
-			r.add(string(kind), "is not a kind of message", oneOf(kind))
+			r.add(string(kind), "is not a known message type", oneOf(kind))
 			continue
 		}
 		t, err := template.New(string(kind)).Parse(strings.ReplaceAll(text, "\r\n", "\n"))

@@ -209,7 +209,7 @@ func (l *linter) checklist() {
 		}
 	}
 	if len(open) > 0 && p.Purpose == Arrive {
-		l.say("checklist_open", "checklist", fmt.Sprintf("mark each one confirmed or not_needed: cutoverctl orders service %s SERVICE confirmed", l.o.ID), "these services are still open: %s", list(open))
+		l.say("checklist_open", "checklist", fmt.Sprintf("mark each one confirmed or not_needed: cutoverctl orders service %s SERVICE confirmed", l.o.ID), "these services are not finished: %s", list(open))
 	}
 }
 

@@ -21,7 +21,7 @@ func (l *linter) binding() {
 	}
 	for _, id := range b.Connections {
 		if len(b.Expected) > 0 && !slices.Contains(b.Expected, id) {
-			l.say("connection_unexpected", id, "change it in the carrier's portal, or add it to connections in carriers.accounts",
+			l.say("connection_unexpected", id, "change the connection in the carrier's portal, or add it to the connections list in carriers.accounts",
 				"the carrier will deliver calls to this SIP connection, but the edges are configured for %s", list(b.Expected))
 		}
 	}

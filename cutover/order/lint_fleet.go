@@ -110,7 +110,7 @@ func (l *linter) health(e *EdgeFacts, w way) {
 func (l *linter) fleet() {
 	s := &l.f.Store
 	if !s.Recovered {
-		l.say("store_unrecovered", "store", "see which edge it is waiting for: cutoverctl store status", "Redis is recovering, so cutovers cannot be changed")
+		l.say("store_unrecovered", "store", "see which edge the recovery is waiting for: cutoverctl store status", "Redis is recovering, so cutovers cannot be changed")
 	}
 	if s.Pending != "" {
 		l.say("revision_pending", string(s.Pending), "wait for it to finish, or see which edge it is waiting for: cutoverctl store status", "an earlier change (%s) is still pending", s.Pending)
@@ -160,7 +160,7 @@ func (l *linter) edge(e *EdgeFacts) {
 		return // everything else it said is old
 	}
 	if e.NotReady != "" {
-		l.say("edge_not_ready", where, "fix that problem, then check the edge: cutoverctl edges", "%s", e.NotReady)
+		l.say("edge_not_ready", where, "fix the reported problem, then check the edge: cutoverctl edges", "%s", e.NotReady)
 	}
 	if e.Health == nil {
 		return // it has just joined, and has told nothing of itself yet

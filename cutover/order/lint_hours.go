@@ -93,7 +93,8 @@ func (l *linter) carrierWindow() {
 		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s accepts activation requests from %d:00 to %d:00 %s. At %s, the numbers would still be with the losing provider",
 			h.provider, h.from, h.till, h.zone, last)
 	case !first.UTC.Before(till):
-		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s accepts activation requests from %d:00 to %d:00 %s, then activates any remaining numbers. The port would be active before the flip at %s",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours",
+			"%s accepts activation requests from %d:00 to %d:00 %s, and then activates any remaining numbers automatically. The port would be active before the flip at %s",
 			h.provider, h.from, h.till, h.zone, first)
 	}
 }

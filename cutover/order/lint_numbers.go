@@ -13,9 +13,9 @@ func (l *linter) billing() {
 	case o.BillingNumber == 0, o.NumberType == routing.TollFree && !o.BillingNumber.TollFree(): // a local BTN needs a separate order
 	case o.Scope == Partial && in && o.NewBillingNumber == 0:
 		l.each(o.BillingNumber, "billing_number_in_partial", "billing_number", "set a new BTN with --new-btn (new_billing_number in a file), or remove the BTN from the order",
-			"this partial port includes the BTN. Porting it may disconnect the numbers that stay on the account")
+			"this partial port includes the BTN. Porting the BTN may disconnect the numbers that stay on the account")
 	case o.Scope == Full && !in:
-		l.each(o.BillingNumber, "billing_number_left_behind", "billing_number", "add it to the order, or accept this warning if it is not a working number",
+		l.each(o.BillingNumber, "billing_number_left_behind", "billing_number", "add the BTN to the order, or accept this warning if it is not a working number",
 			"this full port does not include the BTN")
 	}
 }
@@ -132,7 +132,8 @@ func (l *linter) override(n routing.PublicNumber, r *routing.Number) {
 	if v.Kind == routing.OverrideNone || !v.From.Before(l.p.WindowClose.UTC) || !v.Until.After(l.p.WindowOpen.UTC) || !v.Until.After(l.f.Now) {
 		return
 	}
-	l.each(n, "override_in_window", v.Kind.String(), "let it expire before the window opens, or end it: cutoverctl override end NUMBER", "override %s (set by %s, expires %s, reason %s) takes precedence during the window",
+	l.each(n, "override_in_window", v.Kind.String(), "let the override expire before the window opens, or end it: cutoverctl override end NUMBER",
+		"override %s (set by %s, expires %s, reason %s) takes precedence during the window",
 		v.Kind, v.Author, v.Until.UTC().Format("2006-01-02T15:04:05Z"), quote(v.Reason))
 }
 
@@ -155,8 +156,8 @@ func (l *linter) siblings() {
 			}
 		}
 		if o.Scope == Full {
-			l.each(r.PublicNumber, "siblings_left_behind", string(o.LosingProvider), "add them to the order, or make it a partial port",
-				"a full port closes the account at %s, but some of its numbers are not in the order", o.LosingProvider)
+			l.each(r.PublicNumber, "siblings_left_behind", string(o.LosingProvider), "add them to the order, or change the order to a partial port",
+				"a full port closes the account at %s, but some numbers on that account are not in the order", o.LosingProvider)
 			continue
 		}
 		l.each(r.PublicNumber, "siblings_stay", string(o.LosingProvider), "confirm with the losing provider that they stay in service",

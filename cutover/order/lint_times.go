@@ -27,7 +27,7 @@ func (l *linter) times() {
 		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the earliest possible flip is %s, but the plan schedules it for %s", soonest.UTC().Format(time.RFC3339), p.At)
 	}
 	if length := p.WindowClose.UTC.Sub(p.WindowOpen.UTC); length > 24*time.Hour {
-		l.say("window_long", "window_close", "shorten it to the hours when operators are available", "the window is %s long", length)
+		l.say("window_long", "window_close", "limit the window to the hours when operators are available", "the window is %s long", length)
 	}
 }
 
@@ -89,7 +89,8 @@ func (l *linter) commitment() {
 	}
 	switch {
 	case p.At.UTC.Before(from):
-		l.say("flip_before_foc", "at", "schedule the flip at or after the FOC time", "the flip is %s before the FOC at %s, so calls would go to speakops before the numbers are ported", from.Sub(p.At.UTC), foc.Due)
+		l.say("flip_before_foc", "at", "schedule the flip at or after the FOC time",
+			"the flip is %s before the FOC at %s, so calls would go to SpeakOps before the numbers are ported", from.Sub(p.At.UTC), foc.Due)
 	case p.At.UTC.After(until.Add(late)):
 		l.say("flip_long_after_foc", "at", "schedule the flip closer to the FOC time, and enable rescue.early_disconnect", "the flip is %s after the FOC, so the losing provider may already have disconnected the numbers", p.At.UTC.Sub(until))
 	}

@@ -27,7 +27,7 @@ func (s *stepping) fleet(ev Event) string {
 		return s.disarmed(ev.Cancels)
 	case CancelFailed:
 		if live.Phase != Cancelling {
-			return "the cutover is not being canceled"
+			return "no cancellation of the cutover is in progress"
 		}
 		s.page("cutover.cancel_failed", "cutover %s could not be canceled and will still flip: %s", live.Cutover, ev.Reason)
 		return ""
@@ -57,7 +57,7 @@ func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 	case o.Live.flips():
 		return fmt.Sprintf("cutover %s is already %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
 	case again && o.Live.Cutover != id:
-		return fmt.Sprintf("the numbers are still in cutover %s; reuse that ID, or wait until it settles", o.Live.Cutover)
+		return fmt.Sprintf("the numbers are still in cutover %s; reuse that cutover ID, or wait until the cutover settles", o.Live.Cutover)
 	case (p == Depart) != (o.Kind == PortOut), p.Switches() != (o.Kind == Switch):
 		return fmt.Sprintf("a cutover with purpose %s does not match an order of kind %s", p, o.Kind)
 	case o.Kind == Switch:

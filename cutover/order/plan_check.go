@@ -100,7 +100,7 @@ func (p *Plan) checkMode(r report) {
 		}
 	case Immediate:
 		if !p.Purpose.Switches() {
-			r.add("mode", "immediate is only allowed with the switch command", "use scheduled, manual or on_evidence")
+			r.add("mode", "mode immediate is only allowed with cutoverctl switch", "use scheduled, manual or on_evidence")
 		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {
@@ -128,13 +128,13 @@ func (e *Rules) check(r report, purpose Purpose) {
 	e.RoutingNumber.check(r.under("routing_number"))
 	e.NativeIngress.check(r.under("native_ingress"))
 	if e.RoutingNumber != nil && len(e.LRNs) == 0 {
-		r.add("lrns", "missing", "list the LRNs of the switch that serves the numbers after the port")
+		r.add("lrns", "missing", "list the LRNs of the carrier switch that serves the numbers after the port")
 	}
 	if len(e.LRNs) > 100 || slices.ContainsFunc(e.LRNs, func(n routing.PublicNumber) bool { return !n.Valid() }) {
 		r.add("lrns", "not a valid list of LRNs", "list 1 to 100 numbers in E.164 format")
 	}
 	if e.NativeIngress != nil && purpose == Return {
-		r.add("native_ingress", "cannot be used as evidence of a snapback", "use provider_webhook, or routing_number with the LRNs of the original switch")
+		r.add("native_ingress", "cannot be used as evidence of a snapback", "use provider_webhook, or routing_number with the LRNs of the original carrier switch")
 	}
 }
 

@@ -161,7 +161,7 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 func (a Approval) Void(p Proposal, now time.Time) string {
 	switch {
 	case a.Action != p.Action:
-		return fmt.Sprintf("it was given for a different action (%s)", a.Action)
+		return fmt.Sprintf("it applies to a different action (%s)", a.Action)
 	case a.Digest != p.Digest():
 		return "the numbers, plan or FOC changed afterward"
 	case !now.Before(a.Expires) || now.Before(a.At):
@@ -203,9 +203,9 @@ func (o Order) Edit(next Order) (Order, error) {
 	case next.ID != o.ID:
 		return o, &Refused{o.ID, "edit", "an order's ID cannot be changed; create a new order"}
 	case next.Revision != o.Revision:
-		return o, &Refused{o.ID, "edit", fmt.Sprintf("another operator edited it (it is now at version %d, not %d); reload it and try again", o.Revision, next.Revision)}
+		return o, &Refused{o.ID, "edit", fmt.Sprintf("another operator edited the order (it is now at version %d, not %d); reload it and try again", o.Revision, next.Revision)}
 	case o.Live != nil:
-		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first, or wait for it to settle if it has flipped", o.Live.Cutover, o.Live.Phase)}
+		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first or, if it has flipped, wait for it to settle", o.Live.Cutover, o.Live.Phase)}
 	}
 	next.Standing, next.Revision = o.Standing, o.Revision+1
 	if err := next.Check(); err != nil {

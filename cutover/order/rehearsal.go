@@ -91,7 +91,7 @@ func (r *Rehearsal) Failures(o *Order, p *Plan) []string {
 		failed = append(failed, f.String())
 	}
 	if len(r.Edges) == 0 {
-		failed = append(failed, "no edge took part")
+		failed = append(failed, "no edge participated")
 	}
 	for i := range r.Edges {
 		failed = append(failed, r.Edges[i].failures(o, p)...)

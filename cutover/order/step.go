@@ -150,9 +150,9 @@ func (s *stepping) advance(to routing.PortingState) string {
 	case o.alreadyPassed(to):
 		return ""
 	case o.Live.flips() && to != routing.PortedOut:
-		return fmt.Sprintf("cutover %s is %s; cancel it first, or record an exception to cancel it automatically", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is %s; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically", o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.Live != nil, to == routing.SnappedBack && o.Live != nil && o.Live.Phase != RolledBack:
-		return fmt.Sprintf("%s is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("the %s state is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.PortingState == routing.Ported && o.emergencyOpen():
 		return o.noEmergency()
 	case to == routing.Draft && o.Kind == PortOut:

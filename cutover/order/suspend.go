@@ -49,7 +49,7 @@ func (s *stepping) lift(ev ExceptionCleared) string {
 	i := o.exception(ev.Kind)
 	switch {
 	case ev.Kind == Rejection:
-		return "a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit"
+		return "to clear a rejection, correct the order and resubmit it with cutoverctl orders submit"
 	case i < 0:
 		return fmt.Sprintf("the order has no open %s", ev.Kind)
 	case strings.TrimSpace(ev.Reason) == "":

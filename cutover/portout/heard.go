@@ -51,7 +51,7 @@ func (r Request) Reopen(at Standing, listed time.Time) (next Request, reopened b
 	if at != Wanted || r.Calls || !r.Gone.IsZero() || a == nil || a.Release || a.Told.IsZero() || !listed.After(a.Told) {
 		return r, false
 	}
-	r = r.NotTaken("the carrier set the refused request back to pending")
+	r = r.NotTaken("the carrier reopened the request after it was refused")
 	r.Owed = true
 	return r, true
 }

@@ -117,7 +117,7 @@ func Help() string {
 		fmt.Fprintf(&s, "    %-17s %s", m.reason, m.text)
 		for i := range carriers {
 			if c := &carriers[i]; !slices.Contains(c.Accepts(), m.reason) {
-				fmt.Fprintf(&s, " (not for %s)", c.Name)
+				fmt.Fprintf(&s, " (not accepted by %s)", c.Name)
 			}
 		}
 		s.WriteString("\n")

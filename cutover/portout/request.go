@@ -106,7 +106,7 @@ func (r *Request) Check() error {
 	name("support_key", r.Key, false)
 	switch until := r.Until.UTC; {
 	case until.IsZero():
-		wrong = append(wrong, fmt.Errorf("until: missing; the response deadline for %s is unknown, so enter a deadline with a time zone", r.Carrier))
+		wrong = append(wrong, fmt.Errorf("until: missing; there is no default response deadline for %s, so enter a deadline with a time zone", r.Carrier))
 	case !until.After(r.Received):
 		wrong = append(wrong, fmt.Errorf("until: %s must be later than the time the request was received (%s)", r.Until, r.Received.UTC().Format(time.RFC3339)))
 	case until.Sub(r.Received) > maxSilence:

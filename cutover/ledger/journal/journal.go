@@ -160,7 +160,7 @@ func (j *Journal) tail(r *reader, found *Found) error {
 	}
 	for from := 1; from < len(rest); from++ {
 		if _, _, n := cutEntry(rest[from:], j.nonce); n > 0 {
-			return &CorruptError{j.path(), r.at, "checksum mismatch in an entry that is not the last"}
+			return &CorruptError{j.path(), r.at, "checksum mismatch in an entry before the end of the file"}
 		}
 	}
 	if !torn(rest, r.at, j.nonce) {

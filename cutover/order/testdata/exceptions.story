@@ -43,7 +43,7 @@ exception_raised {"exception":{"kind":"rejected","reason":"wrong PIN"}} ->
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
 	refused: cannot arm order o-1: the order is in state rejected, but arming a port_in requires foc_confirmed; correct the order and resubmit it: cutoverctl orders submit o-1
 exception_cleared {"kind":"rejected","reason":"right PIN"} ->
-	refused: cannot clear an exception on order o-1: a rejection is cleared by resubmitting the corrected order with cutoverctl orders submit
+	refused: cannot clear an exception on order o-1: to clear a rejection, correct the order and resubmit it with cutoverctl orders submit
 advanced {"to":"submitted"} ->
 	porting_state=submitted
 	write rejected -> submitted

@@ -6,7 +6,7 @@ plan at={"local":"2026-03-03T21:00:00","zone":"America/Chicago","utc":"2026-03-0
 plan window_close={"local":"2026-03-03T22:00:00","zone":"America/Chicago","utc":"2026-03-04T04:00:00Z"}
 lint ->
 	warning flip_long_after_foc (at): The flip is 10h0m0s after the FOC, so the losing provider may already have disconnected the numbers. Schedule the flip closer to the FOC time, and enable rescue.early_disconnect
-	warning outside_carrier_hours (at): Telnyx accepts activation requests from 6:00 to 20:00 America/Chicago, then activates any remaining numbers. The port would be active before the flip at 2026-03-03 21:00 America/Chicago (2026-03-04 03:00Z). Schedule the flip within those hours
+	warning outside_carrier_hours (at): Telnyx accepts activation requests from 6:00 to 20:00 America/Chicago, and then activates any remaining numbers automatically. The port would be active before the flip at 2026-03-03 21:00 America/Chicago (2026-03-04 03:00Z). Schedule the flip within those hours
 # Without an instant, the window itself must reach into the hours.
 plan mode="manual"
 plan at=null

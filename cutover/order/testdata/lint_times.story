@@ -35,4 +35,4 @@ zone America/Chicago is America/Chicago
 plan window_close={"local":"2026-03-08T02:30:00","zone":"America/Chicago","utc":"2026-03-08T08:30:00Z"}
 lint ->
 	error wall_time_wrong (window_close): Clocks in America/Chicago skip 2026-03-08T02:30:00 because of a time change. Use 2026-03-08T01:30:00-06:00 (2026-03-08T07:30:00Z) or 2026-03-08T03:30:00-05:00 (2026-03-08T08:30:00Z)
-	warning window_long (window_close): The window is 112h30m0s long. Shorten it to the hours when operators are available
+	warning window_long (window_close): The window is 112h30m0s long. Limit the window to the hours when operators are available

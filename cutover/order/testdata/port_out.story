@@ -17,7 +17,7 @@ arm_committed {"revision":"r1"} ->
 	porting_state=port_out_pending foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 advanced {"to":"settled"} ->
-	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record an exception to cancel it automatically
+	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically
 advanced {"to":"ported_out"} ->
 	porting_state=ported_out foc=v1 c-1=armed
 	write port_out_pending -> ported_out

@@ -16,7 +16,7 @@ snapback_asked {"by":"anna","reason":"wrong number ported"} ->
 	write ported -> snapback_pending
 	page order.snapback: order o-1 is snapping back to north: wrong number ported (anna)
 arm_started {"cutover":"c-2","revision":"r2","purpose":"snapback"} ->
-	refused: cannot arm order o-1: the numbers are still in cutover c-1; reuse that ID, or wait until it settles
+	refused: cannot arm order o-1: the numbers are still in cutover c-1; reuse that cutover ID, or wait until the cutover settles
 arm_started {"cutover":"c-1","revision":"r2","purpose":"snapback"} ->
 	porting_state=snapback_pending foc=v1 c-1=arming
 arm_committed {"revision":"r2"} ->

@@ -39,7 +39,7 @@ arm_committed {"revision":"r1"} ->
 	porting_state=cpr_scheduled foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 advanced {"to":"released"} ->
-	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record an exception to cancel it automatically
+	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically
 exception_raised {"exception":{"kind":"jeopardy","reason":"record not loaded"}} ->
 	porting_state=cpr_scheduled foc=v1 open=jeopardy c-1=cancelling
 	cancel c-1 because jeopardy: record not loaded
