@@ -102,7 +102,7 @@ func (c *checker) carrierCredentials(path string, a *Carrier) {
 	case oauth && (a.ClientID == "" || a.ClientSecret.IsZero()):
 		c.mistake(path, "has incomplete OAuth credentials", "set both client_id and client_secret")
 	case oauth && a.TokenURL == "" && (a.URL != "" || kind != "bandwidth" && kind != "sinch"):
-		c.mistake(under(path, "token_url"), "is missing", "set it to the OAuth token endpoint (only bandwidth and sinch have a default, and only if url is not set)")
+		c.mistake(under(path, "token_url"), "is missing", "set it to the OAuth token endpoint (it is optional only for bandwidth and sinch accounts that do not set url)")
 	case oauth || !a.Token.IsZero():
 	case a.Username == "" || a.Password.IsZero():
 		c.mistake(path, "has no credentials", "set token, or username and password, or client_id and client_secret")
@@ -143,7 +143,7 @@ func (c *checker) carrierNeeds(path string, a *Carrier) {
 		c.mistake(under(path, "account"), "is missing", "set it to the account or project ID used in the carrier's API paths")
 	}
 	if kind == "twilio" && !a.Webhook.Key.IsZero() && a.Webhook.URL == "" {
-		c.mistake(under(path, "webhook.url"), "is missing", "set it to the URL that Twilio calls, which is needed to verify webhook signatures")
+		c.mistake(under(path, "webhook.url"), "is missing", "set it to the webhook URL configured at Twilio, so that the edge can verify signatures")
 	}
 	if kind != "other" {
 		return

@@ -77,8 +77,8 @@ func (c *checker) destinations(path string, r *Route) (uris bool) {
 	case templates == 1 && !policy.AllowsURIs():
 		c.mistake(key, "lists no network or domain, so the gateway with uri "+DestinationURI+" is never used", "add the networks or domains of your customers' PBXs")
 	case templates == 0 && policy.AllowsURIs() && r.DestinationTemplate().Auth != nil:
-		c.warn(key, "gateway "+r.Gateways[0].ID+"'s credentials are used to answer digest challenges from any allowed SIP URI destination"+
-			`; to prevent this, add a gateway with uri: "`+DestinationURI+`" and either separate credentials or none`)
+		c.warn(key, "any allowed SIP URI destination can challenge the edge, which answers with the credentials of gateway "+r.Gateways[0].ID+
+			`; to prevent this, add a gateway with uri: "`+DestinationURI+`" that has its own credentials or no auth`)
 	}
 	return policy.AllowsURIs()
 }

@@ -89,7 +89,7 @@ func (c *checker) media() {
 	}
 }
 
-const onlyAnchored = "has no effect because none of the affected calls are anchored; set media: anchor on the trunk or route"
+const onlyAnchored = "applies only to anchored calls, and none of these calls are anchored; set media: anchor on the trunk or route"
 
 func (c *checker) listenerMedia(path string, a netip.Addr) {
 	switch {
@@ -144,9 +144,9 @@ func (c *checker) routeMedia(path string, r *Route) {
 // anchored asks whether there are ports for what the trunks may send.
 func (c *checker) anchored(m Media) {
 	if !m.Address.IsValid() {
-		needs := "it is required for media: anchor and test lines"
+		needs := "anchored calls and test lines require it"
 		if slices.ContainsFunc(c.edge.Routes, func(r Route) bool { return r.bridgesSRTP() }) {
-			needs = "it is required for egress.srtp, which makes the edge relay media"
+			needs = "the edge needs it to relay media for egress.srtp"
 		}
 		c.mistake("media.address", "is missing, but "+needs, "set it to the IP address that peers should send media to")
 		return

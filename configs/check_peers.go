@@ -12,6 +12,6 @@ func (c *checker) peers() {
 	case at.IsValid() && at == e.Admin.Listen:
 		c.mistake("edge.peer_listen", "is the same as admin.listen", "remove it; edges use admin.listen by default")
 	case !at.IsValid() && e.Cutover.SilentEdge == "remove" && public && e.Admin.Listen.Addr().IsLoopback():
-		c.warn("cutover.silent_edge", "edges on other hosts cannot reach this edge, so they cannot remove it from the fleet; set edge.peer_listen")
+		c.warn("cutover.silent_edge", "automatic removal cannot work because edges on other hosts cannot reach this edge; set edge.peer_listen")
 	}
 }

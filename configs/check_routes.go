@@ -39,7 +39,7 @@ func (c *checker) route(path string, r *Route) {
 		c.mistake(target, "applies only to legacy routes", "remove it")
 	}
 	if r.Target == "pstn_same_tn" {
-		c.warn(target, "this route rejects calls to numbers that are activating or already ported, because dialing the same number over the PSTN loops back to this edge once the port is active")
+		c.warn(target, "this route rejects calls to activating or ported numbers, because the PSTN would send those calls back to this edge")
 	}
 	l := c.listenerRef(under(path, "listener"), r.Listener)
 	if r.Builtin != "" {
@@ -247,7 +247,7 @@ func (c *checker) defaultRoute(authority, id string) {
 	case id != "":
 		c.mistake(path, "unknown route "+c.show(path, id), suggest(id, known))
 	case !c.reported(path) && !c.reported("defaults"):
-		c.warn("defaults", "no default route for "+authority+", so calls to numbers on that side are rejected unless their record specifies a route")
+		c.warn("defaults", "no default route for "+authority+", so calls to that side are rejected unless the number's record specifies a route")
 	}
 }
 

@@ -47,7 +47,7 @@ func (c *checker) trunk(path string, t *Trunk) {
 	c.trunkLimits(under(path, "limits"), t.Limits)
 	c.enum(under(path, "media"), t.Media, "direct", "anchor")
 	if t.NAT && t.Media == "direct" {
-		c.warn(under(path, "nat"), "does not fix addresses in SDP unless media: anchor is set on this trunk or on a route")
+		c.warn(under(path, "nat"), "corrects addresses in SDP only for anchored calls; set media: anchor on this trunk or on a route")
 	}
 	c.enum(under(path, "session_timer"), t.SessionTimer, "transparent", "insert")
 	if t.Hide && t.Media == "direct" {

@@ -112,7 +112,7 @@ func (c *checker) statusPage(path string, p *StatusPage) {
 	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || strings.ContainsAny(p.URL, "?# "):
 		c.mistake(key, "is not a base URL", "use the form https://port.example.com, without credentials or a query")
 	case u.Scheme == "http" && !isLocalhost(u.Hostname()):
-		c.warn(key, "customers' links will be sent over the network unencrypted; use https://")
+		c.warn(key, "customers would open their status links over an unencrypted connection; use https://")
 	case !p.Listen.IsValid():
 		c.warn(key, "this edge does not serve the page; set customers.status_page.listen here or on another edge")
 	}

@@ -10,9 +10,10 @@
 edge:
   id: edge-1                          # required; must be unique among the edges that share a Redis
   data_dir: /var/lib/sipedge          # snapshots, journals, decision log, CDRs
-  # 32-byte keys (raw, hex or base64), identical on every edge. The first key seals route
-  # tokens, and all keys can open them. To rotate, add the new key second on every edge,
-  # move it to the front, and remove the old key after limits.max_call_duration.
+  # 32-byte keys (raw, hex or base64), identical on every edge. They protect the token that
+  # the edge adds to each call to route its in-dialog requests. New tokens use the first key,
+  # and tokens from any listed key are accepted. To rotate, add the new key second on every
+  # edge, then move it to the front. Remove the old key after limits.max_call_duration.
   token_keys: [ "file:/etc/sipedge/token.key" ]   # no default; without a key, calls do not survive a restart
   drain_timeout: 30s                  # how long to wait after SIGTERM for calls that are still being set up
   # peer_listen: "10.0.0.5:8079"      # where other edges reach this one directly (default: admin.listen)
@@ -66,7 +67,7 @@ trunks:                               # inbound SIP trunks that are allowed to s
     limits: { cps: 100, burst: 200, concurrent: 2000 }   # default: 0 (unlimited); burst defaults to one second of calls
     media: anchor                     # direct (default), or anchor to relay RTP through this edge (requires media.address)
     nat: false                        # true: reply to the source of the trunk's SIP and RTP, ignoring Via, Contact and SDP
-    asymmetric_rtp: false             # true: send RTP to the address and port in its SDP, not to the source of its RTP
+    asymmetric_rtp: false             # true: send RTP to the address in the trunk's SDP, not to where its RTP comes from
     hide: true                        # topology hiding; requires media: anchor
     session_timer: transparent        # transparent or insert
     trust:                            # what to accept from this trunk; all default to false
@@ -75,7 +76,7 @@ trunks:                               # inbound SIP trunks that are allowed to s
       test_override: false            # X-SpeakOps-Route: legacy or speakops
       psap_callback: true             # PSAP callbacks bypass limits and blocks
       diagnostics: false              # report routing decisions to the trunk in Reason and X-SpeakOps-Decision
-      trace: false                    # continue traces from the traceparent header of its INVITEs
+      trace: false                    # continue traces from the traceparent header in the trunk's INVITEs
   - id: wholesale
     profile: wholesale-c
     listener: outside-tls
@@ -96,13 +97,13 @@ profiles:                             # custom carrier profiles, and field-level
     base: generic                     # default: the built-in profile with the same name, or else generic
     called: [ to, request_uri ]       # where to find the called number: request_uri, to, p_called_party_id, diversion, p_preferred_identity
     number_format: digits             # how to parse numbers without a plus sign: any, or digits (country code first)
-    translate: outcomes               # gateway failure codes: keep passes them through, outcomes maps them as listed below
+    translate: outcomes               # keep: pass gateway failure codes through; outcomes: map them to the codes under outcomes
     retries_on: [ 404, 408, 500, 503 ]   # responses that make the carrier try its next route
     late_2xx: ack_bye                 # how to handle a 2xx from a second gateway: forward or ack_bye
     merge_key: X-Wholesale-Call       # a header that stays the same when the carrier retries a call
     forwarding_token: X-Wholesale-Token   # a header to pass on when a call is forwarded to a destination number; default: none
     sources: [ "192.0.2.64/28" ]      # the addresses that provider:wholesale-c expands to
-    sources_as_of: "2026-03-01"       # when they were last checked against the carrier's documentation
+    sources_as_of: "2026-03-01"       # when sources was last checked against the carrier's documentation
     headers:
       strip_trusted: [ "X-*" ]        # also available: strip_untrusted, strip_gateway, strip_upstream
       pass_bye_refer: [ X-Transfer-Context ]   # X- headers that reach the trunk in BYE and REFER despite strip_upstream
@@ -135,13 +136,13 @@ routes:                               # where to send calls for each side
     no_answer: 2s                     # fail over to the next address, if any, after this long with no response
     progress: 4s                      # fail over after this long with only 100 Trying
     ring_timeout: 90s                 # end an unanswered call this long after the first 18x
-    failover_budget: 8s               # no attempt starts after this; the last one is retransmitted until then (32s at most)
+    failover_budget: 8s               # total time for trying gateways; the last INVITE is retransmitted until it ends (32s at most)
     failover_on: [ 408, 500, 502, 503, 504 ]
     # failover_after_progress: announcement   # default: never fail over after an 18x has been relayed
     # rescue handles an early disconnect by the losing provider: if a number is about to port and every
     # gateway returns one of these codes, calls go to SpeakOps at up to this rate. Default: off.
     # rescue: { cps: 5, burst: 10, on: [ 404, 410, 604 ] }
-    probe: { method: OPTIONS, every: 10s, fall: 3, rise: 2 }   # runs every second around a cutover; method: none disables it
+    probe: { method: OPTIONS, every: 10s, fall: 3, rise: 2 }   # gateway health check; runs every second around a cutover; method: none disables it
   - id: legacy-pstn                   # dials each record's legacy_destination through a carrier
     authority: legacy
     target: shadow_did
@@ -151,7 +152,7 @@ routes:                               # where to send calls for each side
     gateways:
       - id: carrier
         platform: twilio-termination  # a preset for uri and egress; default: none
-        # The user part is optional. Both it and headers_add may use {number}, {destination}, {caller} and {customer}.
+        # The user part is optional. The user part and headers_add may use {number}, {destination}, {caller} and {customer}.
         uri: "sip:{destination}@example.pstn.twilio.com;transport=tls;user=phone"
         auth: { username: edge, password: "file:/etc/sipedge/carrier.password" }   # credentials for 401 and 407 challenges; default: none
         egress:
@@ -163,8 +164,9 @@ routes:                               # where to send calls for each side
     authority: speakops
     # egress.trusted: the gateway receives the caller ID even if the caller requested privacy. Default: false.
     gateways: [ { id: so1, uri: "sip:10.20.0.5:5060;transport=tcp", egress: { trusted: true } } ]
-    # rescue handles a SpeakOps outage while the losing provider may still answer (activating through ported): if every
-    # gateway times out or returns 408 or 5xx, calls fall back to the legacy route at up to this rate. Default: off.
+    # rescue handles a SpeakOps outage: if every gateway times out or returns 408 or 5xx, calls fall back to the legacy
+    # route at up to this rate. It applies to numbers in the states from activating through ported, when the losing
+    # provider may still answer. Default: off.
     # rescue: { cps: 5 }
   - id: lines                         # test lines that the edge answers itself; requires media.address
     authority: speakops
@@ -187,9 +189,9 @@ limits:
   per_source: { cps: 50 }             # rate of responses to malformed or unauthenticated requests from one address; the rest are dropped
   overload: { max_inflight: 20000, target_queue_delay: 20ms }
   shared: false                       # true: trunk limits apply across all edges combined
-  # Limits on inbound TCP and TLS connections. A trunk may open limits.concurrent (4096 if unset) plus per_source_conns.
-  # An unknown address, or one in a wide range that relies on digest authentication, may open per_source_conns.
-  # All such addresses combined may open conns, of which half may be unauthenticated.
+  # Limits on inbound TCP and TLS connections. A trunk's limit is its limits.concurrent (4096 if unset) plus per_source_conns.
+  # per_source_conns is also the limit for each unknown address, and for each address in a wide range that relies on digest
+  # authentication. conns is the total for all such addresses; at most half of those connections may be unauthenticated.
   per_source_conns: 64
   conns: 10000                        # changing this requires a restart
 
@@ -198,7 +200,7 @@ media:                                # the RTP relay for anchored calls
   # address6: "2001:db8::10"          # the address advertised to IPv6 peers
   # bind: "10.0.0.5"                  # the local address, if this host is behind 1:1 NAT
   ports: 20000-29999                  # each stream uses two port pairs, so this range supports 2,500 calls
-  inactivity: 60s                     # timeout with no packets on a stream where both ends should be sending
+  inactivity: 60s                     # a stream is inactive after this long with no packets, if both ends should be sending
   on_inactivity: release              # release frees the ports until the next re-INVITE; hangup sends BYE to both sides
   drain_timeout: 4h                   # how long to wait for anchored calls to end during shutdown
   realtime: auto                      # relay media at real-time priority if permitted (LimitRTPRIO=1 or CAP_SYS_NICE);
@@ -229,14 +231,14 @@ records: { decisions: file, cdr: file, max_bytes: 1GiB,   # decisions and cdr: f
 
 cutover:
   # lead, guard and prepare_timeout are stored in Redis when it is initialized. After that, the stored values apply.
-  lead: 3s                            # minimum time between proposing a routing change and its taking effect
-  guard: 1s                           # minimum time between the last edge's acknowledgment and the change taking effect
+  lead: 3s                            # minimum delay from when a routing change is proposed until it takes effect
+  guard: 1s                           # minimum delay from the last edge's acknowledgment until the change takes effect
   prepare_timeout: 5s                 # how long to wait for all edges to acknowledge a change
-  init: explicit                      # explicit requires cutoverctl store init; auto initializes a new Redis automatically
-  settle_grace: 24h                   # how long after a port until routing follows the number records again and the timeline is removed
+  init: explicit                      # explicit: run cutoverctl store init yourself; auto: initialize a new Redis automatically
+  settle_grace: 24h                   # how long after a port to settle the cutover; routing then follows the number records again
   # override_max: 24h                 # a longer override requires a second person's approval; default: no limit
   require_second_person: true         # the author of a plan cannot approve it
-  preflight: page                     # what to do if the new side is down a minute before a flip: page, or hold (which also pages)
+  preflight: page                     # if the new side is down a minute before a flip: page alerts an operator; hold also delays the flip
   silent_edge: wait                   # what to do about an edge that stops responding: wait for an operator, or remove it
   accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,
                                       # checklist_open, foc_on_weekend, window_long, destination_missing
@@ -244,7 +246,7 @@ cutover:
   # The carrier that places test calls over the PSTN for plans with watch.by_carrier. callers lists caller IDs that the
   # account is allowed to use. Omit username and password if the carrier authenticates this host by IP address.
   # test_carrier: { name: acme, uri: "sip:sip.carrier.example;transport=tls", username: acme, password: "file:...", callers: [ "+12025550199" ] }
-  # webhooks: [ { url: "https://...", secret: "file:..." } ]   # each receives every journal entry
+  # webhooks: [ { url: "https://...", secret: "file:..." } ]   # every journal entry is posted to each URL
 
 carriers:                             # carrier APIs for importing port orders, as in cutoverctl orders import telnyx:ORDER
   poll: 5m                            # how often to refresh each order; every 10 seconds near its FOC date
@@ -258,13 +260,13 @@ carriers:                             # carrier APIs for importing port orders, 
   #     client_secret: "file:..."
   #     token_url: "https://..."      # the OAuth token endpoint; default: the carrier's standard endpoint, unless url is set
   #     auto_import: true             # import new open orders automatically; default: false
-  #     connections: [ "1293384261" ] # the carrier's IDs of the SIP connections that lead to the edges; lint warns about others
+  #     connections: [ "1293384261" ] # IDs of the carrier's SIP connections to your edges; lint warns about any other connection
   #     webhook: { key: "file:telnyx-public.key" }
   #     type: telnyx                  # the API: bandwidth, sinch, telnyx, twilio or other (JSON; set path and fields); default: the name
   #     url: "https://..."            # the API base URL, such as a sandbox; default: the carrier's production API
   #     portal: "https://portal.example.net/orders/{id}"   # a link to the carrier's portal, shown with each order; default: none
   #     provider: telnyx              # the gaining_provider of imported orders; default: the name
-  #     zone: America/Chicago         # the time zone of the carrier's dates; default: that of its porting team
+  #     zone: America/Chicago         # the time zone of the carrier's dates; default: where the carrier's porting team is
   #     states: { "on hold": exception }   # mappings for order statuses that are not built in
 
 lookups:                              # LNP lookups, which show the network that serves a number
@@ -288,7 +290,7 @@ lookups:                              # LNP lookups, which show the network that
   #     uri: "sip:lrn.example.net"
   #     from: "+12025550199"          # the caller ID; default: anonymous
 
-customers:                            # messages to the contact of each port-in (cutoverctl orders contact)
+customers:                            # messages to the customer contact for each port-in (cutoverctl orders contact)
   company: ""                         # the name that customers see; default: the order's gaining_provider
   # smtp:                             # send the messages by email
   #   address: "smtp.example.com:587"
@@ -298,9 +300,9 @@ customers:                            # messages to the contact of each port-in 
   #   from: "SpeakOps <porting@example.com>"
   #   reply_to: support@example.com
   #   tls: { ca: /etc/sipedge/smtp-ca.crt }   # default: the system's CAs
-  webhook: { url: "" }                # also or instead, post them as JSON: { url: "https://...", secret: "file:..." }
+  webhook: { url: "" }                # post the messages as JSON, with or without smtp: { url: "https://...", secret: "file:..." }
   templates: {}                       # files that replace the default text: { sign: sign.txt, submitted: ..., date: ..., refused: ..., done: ... }
   status_page:                        # the page that each message links to
-    url: ""                           # its public address, such as https://port.example.com; empty: no links
+    url: ""                           # the page's public URL, such as https://port.example.com; if empty, messages have no link
     # listen: "0.0.0.0:8444"          # a public listener, separate from admin.listen
     # tls: { cert: /etc/sipedge/port.crt, key: "file:/etc/sipedge/port.key" }   # omit behind a TLS-terminating proxy

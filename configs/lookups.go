@@ -89,7 +89,7 @@ func (c *checker) lookups() {
 	for i, p := range l.Providers {
 		path, name := at("lookups.providers", i), strings.ToLower(p.Name)
 		if name == "" || names[name] || len(p.SPIDs)+len(p.LRNs) == 0 {
-			c.mistake(path, "requires a unique name and at least one SPID or LRN", `use the form { name: north, spids: [ "1234" ] }, with the provider name used in orders`)
+			c.mistake(path, "requires a unique name and at least one SPID or LRN", `use the form { name: north, spids: [ "1234" ] }, where name matches the provider name in your orders`)
 		}
 		names[name] = true
 		for j, spid := range p.SPIDs {
@@ -179,7 +179,7 @@ func (c *checker) redirectServer(path string, s *LookupSource) {
 		problem, remedy, _ := strings.Cut(err.Error(), "; ")
 		c.mistake(uri, c.show(uri, s.URI)+" "+problem, remedy)
 	case c.ownListener(hop) != "":
-		c.mistake(uri, "points to this edge's own listener, so every lookup would ring the number", "use the address of the redirect server")
+		c.mistake(uri, "points to this edge's own listener, so every lookup would place a real call to the number", "use the address of the redirect server")
 	}
 	if _, err := e164.Parse(s.From); s.From != "" && err != nil {
 		c.mistake(under(path, "from"), c.show(under(path, "from"), s.From)+" is not an E.164 number", `use a number such as "+12025550199"`)

@@ -61,7 +61,7 @@ func (c *checker) testCarrier() {
 	}
 	callers := under(path, "callers")
 	if n := len(t.Callers); n == 0 || n > maxTestCallers {
-		c.mistake(callers, fmt.Sprintf("has %d caller IDs", n), fmt.Sprintf("list 1 to %d numbers owned by the account, which the edge uses to recognize its own test calls", maxTestCallers))
+		c.mistake(callers, fmt.Sprintf("has %d caller IDs", n), fmt.Sprintf("list 1 to %d numbers that the account owns (the edge recognizes its own test calls by these caller IDs)", maxTestCallers))
 	}
 	for i, text := range t.Callers {
 		if p := at(callers, i); !strings.HasPrefix(text, "+") {

@@ -159,7 +159,7 @@ func (r *Route) CheckDestination(public PublicNumber, both Destinations, lookup 
 	case d.IsURI():
 		return r.Destinations.checkURI(public, d)
 	case len(r.Gateways) == 0:
-		return errors.New("is a phone number, and the route has no gateway to dial it through")
+		return errors.New("is a phone number, but the route has no gateway for dialing phone numbers")
 	}
 	if err := r.Destinations.checkNumber(public, d.Number()); err != nil {
 		return err

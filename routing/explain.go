@@ -119,7 +119,7 @@ func (t *trace) timeline(line *Timeline, at Interval, authority RoutingAuthority
 		t.say("timeline", "revision %d: %s; now %s", line.revision, line, authority)
 		return
 	}
-	t.say("timeline", "revision %d: %s; a flip is within the clock error of %s", line.revision, line, at.Width()/2)
+	t.say("timeline", "revision %d: %s; the call is too close to a flip, given the clock error of %s", line.revision, line, at.Width()/2)
 }
 
 // String is the whole timeline: "legacy until 2026-03-01T10:00:00Z then speakops".
@@ -150,7 +150,7 @@ func (t *trace) prepared(s Schedule, disputed bool) {
 
 func (t *trace) record(holder RoutingAuthority, because Because) {
 	if t != nil {
-		t.say("record", "held by %s (%s)", holder, because)
+		t.say("record", "assigned to %s (%s)", holder, because)
 	}
 }
 
@@ -176,10 +176,10 @@ func (t *trace) loop(b Brief) {
 	}
 	n := b.Number()
 	if n.CustomerAssignment == "" {
-		t.say("loop_guard", "the call would loop to legacy again, and it cannot go to speakops because the number has no customer_assignment")
+		t.say("loop_guard", "sending the call to legacy would loop again, and speakops cannot accept it because the number has no customer_assignment")
 		return
 	}
-	t.say("loop_guard", "the call would loop to legacy again; routing to customer %s on speakops instead", n.CustomerAssignment)
+	t.say("loop_guard", "sending the call to legacy would loop again; routing to customer %s on speakops instead", n.CustomerAssignment)
 }
 
 func (t *trace) route(id RouteID, a RoutingAuthority, r *Route, why Because) {

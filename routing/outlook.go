@@ -70,7 +70,7 @@ func (b Because) Otherwise() string { return otherwise[b] }
 const byCutover = "plan a cutover (cutoverctl plan) or set an override"
 
 var otherwise = map[Because]string{
-	NotANumber:            "dial the number in E.164 format, or check default_country and the called setting in the trunk's profile",
+	NotANumber:            "dial the number in E.164 format, or check the trunk's default_country and the called key in its profile",
 	NumberUnknown:         "create a record for the number (sipedge numbers import or cutoverctl numbers set)",
 	TableStale:            "check that the edge can reach Redis, so that it can refresh its number table",
 	Record:                byCutover,
@@ -86,7 +86,7 @@ var otherwise = map[Because]string{
 	BeforeCut:             "reschedule, flip or cancel the cutover",
 	Cut:                   "roll back the cutover",
 	RolledBack:            "plan a new cutover",
-	ClockUncertain:        "wait a moment; the call is routed as soon as the flip time has clearly passed",
+	ClockUncertain:        "wait a moment; the call is routed as soon as the edge is certain that the flip time has passed",
 	ClockTooWide:          "fix this edge's clock (cutoverctl edges shows the clock error)",
 	RevisionUnresolved:    "wait until the pending cutover change is confirmed (see cutoverctl store), or use an edge that has confirmed it",
 	SettledOverRecord:     "correct the record to match the settled cutover; the record came from outdated Redis data",

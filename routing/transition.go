@@ -68,7 +68,7 @@ func (m Move) reason() string {
 	case m.To == Armed && m.FOC == "":
 		return "arming requires the FOC version that the cutover is based on"
 	case m.From == CancelPending && m.To != Cancelled && m.Previous != NoPort && m.To != m.Previous:
-		return fmt.Sprintf("withdrawing a cancellation must return to the previous state, %s", m.Previous)
+		return fmt.Sprintf("when a cancellation is withdrawn, the port must return to its previous state, %s", m.Previous)
 	}
 	return ""
 }

@@ -96,7 +96,7 @@ func TestRefusalsSayWhatWouldBeRight(t *testing.T) {
 		{Move{Local, Draft, Released, "", NoPort}, "not a valid state for a local number"},
 		{Move{TollFree, Released, Armed, "v1", NoPort}, "not a valid state for a toll_free number"},
 		{Move{NumberTypeUnknown, Draft, Validating, "", NoPort}, "number_type is not set"},
-		{Move{Local, CancelPending, Draft, "v1", Submitted}, "must return to the previous state, submitted"},
+		{Move{Local, CancelPending, Draft, "v1", Submitted}, "must return to its previous state, submitted"},
 		{Move{Local, Draft, NoPort, "", NoPort}, "cannot be cleared"},
 		{Move{Local, Draft, Draft, "", NoPort}, "already in that state"},
 		{Move{Local, Draft, Submitted, "", NoPort}, "validating, cancel_pending"},

@@ -31,14 +31,14 @@ tests:
           - exp_labels: { severity: page, instance: e1, result: taken }
             exp_annotations:
               summary: "e1: the losing carrier is rejecting calls to a number before its cutover (taken)"
-              action: "Run cutoverctl calls --because rescue_early_disconnect to find the numbers. If the port is happening early, run cutoverctl flip to cut over now. over_rate means that the route's rescue.cps limit was reached and callers are getting the carrier's rejection."
+              action: "Run cutoverctl calls --because rescue_early_disconnect to find the numbers. If the port is happening early, run cutoverctl flip to cut over now. The result over_rate means that the route's rescue.cps limit was reached and callers are getting the carrier's rejection."
       - eval_time: 8m
         alertname: SipedgeFallback
         exp_alerts:
           - exp_labels: { severity: page, instance: e1, result: over_rate }
             exp_annotations:
               summary: "e1: SpeakOps is down, so calls to ported numbers are falling back to the losing carrier (over_rate)"
-              action: "Run cutoverctl gateways to see which gateways are down. over_rate means that the route's rescue.cps limit was reached and calls are being rejected."
+              action: "Run cutoverctl gateways to see which gateways are down. The result over_rate means that the route's rescue.cps limit was reached and calls are being rejected."
       - { eval_time: 8m, alertname: SipedgeClockError, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeGatewayDark
@@ -114,7 +114,7 @@ tests:
           - exp_labels: { severity: warn, instance: e1 }
             exp_annotations:
               summary: "e1: the clock uncertainty relative to Redis is 500ms"
-              action: "Check the edge's clock and its network latency to Redis. Above clock.max_error, the edge is not ready to route numbers that are in a cutover."
+              action: "Check the edge's clock and its network latency to Redis. If the uncertainty exceeds clock.max_error, the edge is not ready to route numbers that are in a cutover."
       - { eval_time: 2m, alertname: SipedgeCallsHeld, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeCallsHeld
@@ -169,7 +169,7 @@ tests:
           - exp_labels: { severity: warn, instance: e1, trunk: t, not_heard: caller }
             exp_annotations:
               summary: "e1: calls on trunk t have no audio from the caller"
-              action: "Search the log for one-way audio to find the calls, and run cutoverctl ladder to inspect their SDP. If the trunk is behind NAT, set nat: true."
+              action: "Search the log for 'one-way audio' to find the calls, and run cutoverctl ladder to inspect their SDP. If the trunk is behind NAT, set nat: true."
       - { eval_time: 2m, alertname: SipedgeMediaPorts, exp_alerts: [] }
       - eval_time: 4m
         alertname: SipedgeMediaPorts
@@ -206,7 +206,7 @@ tests:
           - exp_labels: { severity: page, instance: e2 }
             exp_annotations:
               summary: "e2 is not ready for a cutover that flips in 50m 0s"
-              action: "Run cutoverctl edges to see the problem. Fix it, or move or cancel the cutover before the flip."
+              action: "Run cutoverctl edges to see the problem. Before the flip, fix the problem, or reschedule or cancel the cutover."
       - { eval_time: 5m, alertname: SipedgeRevisionUnresolved, exp_alerts: [] }
       - eval_time: 8m
         alertname: SipedgeRevisionUnresolved
@@ -222,7 +222,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "Active edges are using different revisions of the cutover schedule (latest: 8)"
-              action: "Run cutoverctl edges to find the outdated edge, and check its connection to Redis. It will miss any flips that were scheduled or changed since it last synced."
+              action: "Run cutoverctl edges to find the outdated edge, and check its connection to Redis. That edge will miss any flips that were scheduled or changed since it last synced."
 
   # Trunk t had calls yesterday but has none today, and has no series because the edge
   # restarted. Trunk u is healthy.
@@ -251,6 +251,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, instance: e1 }
             exp_annotations:
-              summary: "An emergency switch reroutes 40 numbers on e1"
-              action: "Run cutoverctl emergency to see when it expires. Roll back or fix the other side before then."
+              summary: "An emergency switch is rerouting 40 numbers on e1"
+              action: "Run cutoverctl emergency to see when it expires. Before then, roll back the cutover or fix the side that failed."
       - { eval_time: 7m, alertname: SipedgeEmergencySwitch, exp_alerts: [] }

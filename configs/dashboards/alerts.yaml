@@ -14,13 +14,13 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }}: the losing carrier is rejecting calls to a number before its cutover ({{ $labels.result }})"
-          action: "Run cutoverctl calls --because rescue_early_disconnect to find the numbers. If the port is happening early, run cutoverctl flip to cut over now. over_rate means that the route's rescue.cps limit was reached and callers are getting the carrier's rejection."
+          action: "Run cutoverctl calls --because rescue_early_disconnect to find the numbers. If the port is happening early, run cutoverctl flip to cut over now. The result over_rate means that the route's rescue.cps limit was reached and callers are getting the carrier's rejection."
       - alert: SipedgeFallback
         expr: sum by (instance, result) (increase(sipedge_rescues_total{because="fallback_after_cut"}[10m])) > 0
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }}: SpeakOps is down, so calls to ported numbers are falling back to the losing carrier ({{ $labels.result }})"
-          action: "Run cutoverctl gateways to see which gateways are down. over_rate means that the route's rescue.cps limit was reached and calls are being rejected."
+          action: "Run cutoverctl gateways to see which gateways are down. The result over_rate means that the route's rescue.cps limit was reached and calls are being rejected."
       - alert: SipedgePanic
         expr: increase(sipedge_panics_total[10m]) > 0
         labels: { severity: page }
@@ -54,7 +54,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.instance }}: the clock uncertainty relative to Redis is {{ $value | humanizeDuration }}"
-          action: "Check the edge's clock and its network latency to Redis. Above clock.max_error, the edge is not ready to route numbers that are in a cutover."
+          action: "Check the edge's clock and its network latency to Redis. If the uncertainty exceeds clock.max_error, the edge is not ready to route numbers that are in a cutover."
       - alert: SipedgeCallsHeld
         expr: sipedge_held > 100
         for: 30s
@@ -126,7 +126,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.instance }}: calls on trunk {{ $labels.trunk }} have no audio from the {{ $labels.not_heard }}"
-          action: "Search the log for one-way audio to find the calls, and run cutoverctl ladder to inspect their SDP. If the trunk is behind NAT, set nat: true."
+          action: "Search the log for 'one-way audio' to find the calls, and run cutoverctl ladder to inspect their SDP. If the trunk is behind NAT, set nat: true."
       - alert: SipedgeMediaPorts
         expr: increase(sipedge_media_packets_total{result="no_ports"}[5m]) > 0
         labels: { severity: page }
@@ -142,13 +142,13 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} is not ready for a cutover that flips in {{ $value | humanizeDuration }}"
-          action: "Run cutoverctl edges to see the problem. Fix it, or move or cancel the cutover before the flip."
+          action: "Run cutoverctl edges to see the problem. Before the flip, fix the problem, or reschedule or cancel the cutover."
       - alert: SipedgeEmergencySwitch
         expr: sipedge_emergency_numbers > 0
         labels: { severity: page }
         annotations:
-          summary: "An emergency switch reroutes {{ $value }} numbers on {{ $labels.instance }}"
-          action: "Run cutoverctl emergency to see when it expires. Roll back or fix the other side before then."
+          summary: "An emergency switch is rerouting {{ $value }} numbers on {{ $labels.instance }}"
+          action: "Run cutoverctl emergency to see when it expires. Before then, roll back the cutover or fix the side that failed."
       - alert: SipedgeRevisionUnresolved
         expr: sipedge_fleet_unresolved == 1
         for: 1m
@@ -162,7 +162,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "Active edges are using different revisions of the cutover schedule (latest: {{ $value }})"
-          action: "Run cutoverctl edges to find the outdated edge, and check its connection to Redis. It will miss any flips that were scheduled or changed since it last synced."
+          action: "Run cutoverctl edges to find the outdated edge, and check its connection to Redis. That edge will miss any flips that were scheduled or changed since it last synced."
       - alert: SipedgeCertificateExpiry
         expr: sipedge_certificate_expiry_seconds < 30 * 86400
         labels: { severity: warn }

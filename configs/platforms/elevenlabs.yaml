@@ -1,8 +1,8 @@
 # ElevenLabs Agents.
 #
-# Documented: the number must be written exactly as it was imported, over TCP or TLS.
-# Digest credentials (auth) are optional but recommended. The Contact names a server by
-# host name, and in-dialog requests must go there.
+# Documented: calls must use TCP or TLS, and the number must be written exactly as it was
+# imported. Digest credentials (auth) are optional but recommended. In-dialog requests must
+# go to the host name in the Contact header.
 # Assumed: numbers were imported with the plus sign, the host is the global one below, and
 # the To header must match the Request-URI.
 uri: "sip:sip.rtc.elevenlabs.io"

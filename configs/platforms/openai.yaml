@@ -2,8 +2,8 @@
 #
 # Documented: the user part is the project ID, and the transport is TLS. The
 # realtime.call.incoming webhook lists the INVITE's headers.
-# Assumed: the To header must name the project too, and SRTP is optional. The called
-# number is then only in X-Called-Number.
+# Assumed: the To header must contain the project ID too, and SRTP is optional. The called
+# number therefore appears only in X-Called-Number.
 transport: tls
 requires_user: true
 egress:

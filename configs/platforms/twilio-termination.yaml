@@ -2,9 +2,9 @@
 #
 # Documented: the Request-URI host must be the trunk's termination URI, and numbers are
 # E.164. Calls are authenticated by an IP access control list or a credential list (auth).
-# A caller ID that the account does not own fails with error 32204, unless the call carries
-# the X-Twilio-CallToken of the inbound call (a beta feature); the twilio profile passes it.
-# Assumed: Twilio honors Privacy, so it may receive the number of a caller who withholds it.
+# A caller ID that the account does not own fails with error 32204, unless the call includes
+# the inbound call's X-Twilio-CallToken (a beta feature). The twilio profile forwards that header.
+# Assumed: Twilio honors the Privacy header, so it is safe to send it withheld caller IDs.
 egress:
   to_uri: request_uri
   forwarding_header: diversion

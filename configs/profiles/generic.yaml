@@ -9,8 +9,9 @@ called: [ request_uri, to ]
 # default_country) or digits (country code first).
 number_format: any
 
-# keep passes a gateway's final response code through (600 stays 600), except for 3xx,
-# 401, 407 and 503, which are never sent upstream. outcomes maps it to a code below.
+# How to report a gateway's final response code to the trunk.
+#   keep: pass the code through (600 stays 600). 3xx, 401, 407 and 503 are never sent upstream.
+#   outcomes: map the code to one of those under outcomes below.
 translate: keep
 
 # Responses that make the carrier try another route. Unknown for a generic trunk.

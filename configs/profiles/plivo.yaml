@@ -3,8 +3,8 @@
 # Documented: a trunk has a primary URI and a fallback URI that is used if the primary
 # does not respond. Each can have a password (set digest on the trunk). PRACK, INFO and
 # NOTIFY are not supported (https://www.plivo.com/docs/sip-trunking). Custom headers
-# start with X-PH-. X-Plivo-Stir-Verification carries the STIR/SHAKEN result, as does
-# verstat in P-Asserted-Identity.
+# start with X-PH-. The STIR/SHAKEN result is in both X-Plivo-Stir-Verification and the
+# verstat parameter of P-Asserted-Identity.
 # Assumed, not yet verified with live traffic: 408 and 5xx trigger the fallback just as
 # a timeout does, the called number starts with the country code (with or without a
 # plus sign), and To contains the same number.

@@ -14,7 +14,7 @@ type Dialled struct {
 
 // ErrNational says that the digits are no international number, and that the
 // plan does not explain them as a national one.
-var ErrNational = errors.New("not an international number or a national number in the trunk's default_country")
+var ErrNational = errors.New("neither an international number nor a national number in the trunk's default_country")
 
 // ErrEmergency says that an emergency number was dialled: 112, 911, or one of the
 // plan's own, alone or behind a country calling code where that makes no public

@@ -179,12 +179,12 @@ func (f *Feed) judge(ctx context.Context, src *source) error {
 			f.applyAhead(r)
 			ahead++
 		default:
-			f.fault(&f.counts.forged, &KeyError{of[i].key, "the record was changed without a new revision, so edges may have different versions of it"})
+			f.fault(&f.counts.forged, &KeyError{of[i].key, "the record changed but its revision number did not, so edges may have different versions of it"})
 		}
 	})
 	if lost+ahead > 0 {
 		f.counts.repairs.Add(1)
-		f.opts.Log.Warn("records were modified directly in Redis; newer records are applied; deleted or reverted records are kept in memory and marked as lost",
+		f.opts.Log.Warn("records were modified directly in Redis; applying the newer ones, and keeping deleted or reverted ones in memory marked as lost",
 			"lost_in_store", lost, "taken", ahead)
 	}
 	return err

@@ -92,7 +92,7 @@ func TestRecordsChangedPastTheScriptAreFound(t *testing.T) {
 	rdb.HSet(ctx, s.keys.record(nth(4)), "routing_authority", "speakops")
 	eventually(t, "the forged one is told", func() bool {
 		for _, err := range f.Faults() {
-			if strings.Contains(err.Error(), s.keys.record(nth(4))) && strings.Contains(err.Error(), "without a new revision") {
+			if strings.Contains(err.Error(), s.keys.record(nth(4))) && strings.Contains(err.Error(), "its revision number did not") {
 				return true
 			}
 		}

@@ -50,7 +50,7 @@ type AuthorityError struct {
 }
 
 func (e *AuthorityError) Error() string {
-	return fmt.Sprintf("%s: routing_authority is %s and cannot be edited to %s; to move a number to the other side, use `cutoverctl flip`",
+	return fmt.Sprintf("%s: routing_authority is %s and cannot be changed directly to %s; to move a number to the other side, use `cutoverctl flip`",
 		e.Number, show(e.Has), show(e.Asked))
 }
 
@@ -133,7 +133,7 @@ func advice(err error) string {
 	case errors.As(err, &moved):
 		return moved.Error()
 	case errors.As(err, &demoted):
-		return fmt.Sprintf("the server is a replica of %.80s, so its data may be stale; connect to the master, or wait for Sentinel to report it", demoted.Master)
+		return fmt.Sprintf("the server is a replica of %.80s, so its data may be stale; connect to the master, or wait for Sentinel to report the new master", demoted.Master)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return "connection refused; start redis-server, or check the address"
 	case errors.As(err, &certificate):
@@ -143,7 +143,8 @@ func advice(err error) string {
 	case is("NOAUTH"), is("WRONGPASS"), strings.Contains(text, "invalid username-password"):
 		return "authentication failed; check redis.username and redis.password, or create the user on this server (ACL users are not replicated, and are lost on restart unless saved)"
 	case is("NOINFO"):
-		return fmt.Sprintf("scripts cannot run INFO replication (%.120s), so edges cannot detect a failover and will not accept calls; grant this user +info, or use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow it)", strings.TrimPrefix(text, "NOINFO "))
+		return fmt.Sprintf("scripts cannot run INFO replication (%.120s), so edges cannot detect a failover and will not accept calls; "+
+			"grant this user +info, or use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow INFO in scripts)", strings.TrimPrefix(text, "NOINFO "))
 	case is("MOVED"), is("CROSSSLOT"):
 		return "the server is a Redis Cluster node; set redis.mode: cluster"
 	case strings.Contains(text, "cluster support disabled"):

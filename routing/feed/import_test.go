@@ -136,7 +136,7 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 		{"n.csv", "public_number,routing_authority,override,override_until,override_reason,override_author\n+12025550143,legacy,block,tomorrow,r,a\n", `n.csv:2: override_until: found "tomorrow", expected a timestamp such as 2026-03-01T10:00:00Z`},
 		{"n.jsonl", "7\n", `n.jsonl:1: found "7", expected a JSON object`},
 		{"n.jsonl", `{"public_number": true, "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found true, expected a string"},
-		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy", "loosing_provider": {"a": 1}}`, `n.jsonl:1: found key "loosing_provider", expected losing_provider; choose the column with --map`},
+		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy", "loosing_provider": {"a": 1}}`, `n.jsonl:1: found key "loosing_provider", expected losing_provider; add --map`},
 		{"n.jsonl", `{"public_number": "+12025550143", "public_number": "+12025550144", "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found a duplicate key, expected each key once"},
 		{"n.jsonl", `{"public_number": "+12025550143", "routing_authority": "legacy"} x`, "n.jsonl:1: found extra text after the object"},
 		{"n.jsonl", `{"public_number": "+12025550143"`, "n.jsonl:1: found invalid JSON ("},

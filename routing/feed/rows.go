@@ -163,7 +163,7 @@ func (r *rowReader) read(in io.Reader) (*rowReader, error) {
 	r.checkDuplicates()
 	r.reportIgnored()
 	if r.added == 0 && len(r.errs.All) == 0 && len(r.overlooked) > 0 {
-		r.wrong(r.overlooked[0].line, "", "phone numbers only inside other text", "CSV or tab-separated text with each number in its own cell, or one number per line")
+		r.wrong(r.overlooked[0].line, "", "only phone numbers that are embedded in other text", "CSV or tab-separated text with each number in its own cell, or one number per line")
 	}
 	if len(r.errs.All) == 0 {
 		r.expand()

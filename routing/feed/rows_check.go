@@ -110,11 +110,11 @@ func (r *rowReader) looksForeign() {
 		if ok {
 			r.note("%s:%d: warning: %s has country code %d; did you mean %s?", r.file, r.rows[i].Line, n, code, meant)
 		} else {
-			r.note("%s:%d: warning: %s has country code %d, but nearly all other numbers have %d", r.file, r.rows[i].Line, n, code, home)
+			r.note("%s:%d: warning: %s has country code %d, but nearly all other numbers have country code %d", r.file, r.rows[i].Line, n, code, home)
 		}
 	}
 	if told > maxForeign {
-		r.note("%s: warning: and %d more", r.file, told-maxForeign)
+		r.note("%s: warning: %d more numbers have an unexpected country code", r.file, told-maxForeign)
 	}
 }
 
@@ -191,7 +191,7 @@ func (r *rowReader) garbled(line int, c cell) {
 		return
 	}
 	if r.spoilt++; r.spoilt == 1 {
-		r.note("%s:%d: warning: %s: did you mean %q instead of %q? Excel can garble a CSV file that is opened by double-clicking; export .xlsx for use in Excel", r.file, line, c.name, meant, c.value)
+		r.note("%s:%d: warning: %s: did you mean %q instead of %q? Excel can garble text when it opens a CSV file directly; to edit in Excel, export to .xlsx", r.file, line, c.name, meant, c.value)
 	}
 }
 

@@ -174,7 +174,7 @@ func (r *rowReader) lookUpColumn(name string) (word string, mapped bool, expecte
 	if word != "" {
 		return word, false, ""
 	}
-	mapping := fmt.Sprintf("; choose the column with --map %q, or omit COLUMN to ignore it", strings.TrimSpace(name)+"=COLUMN")
+	mapping := fmt.Sprintf("; add --map %q with the intended column name, or leave COLUMN empty to ignore it", strings.TrimSpace(name)+"=COLUMN")
 	if meanings := unclear[key]; meanings != "" {
 		return "", false, meanings + mapping
 	}
@@ -327,7 +327,7 @@ func (o *RowReader) check() (plan e164.Plan, err error) {
 	for _, c := range o.Set {
 		name, _, ok := strings.Cut(c, "=")
 		if !ok || name == fieldPublicNumber || isPart(name) {
-			return plan, &OptionError{"set", fmt.Sprintf("%.80q is not a valid COLUMN=VALUE, such as routing_authority=legacy", c)}
+			return plan, &OptionError{"set", fmt.Sprintf("%.80q is not in the form COLUMN=VALUE, such as routing_authority=legacy", c)}
 		}
 		names = append(names, name)
 	}

@@ -84,7 +84,7 @@ func TestNumbersInParts(t *testing.T) {
 		{name: "area code without a country", text: "Vorwahl;Rufnummer\n43;123456789\n", says: "--country"},
 		{name: "area code under an unknown heading", country: "DE", text: "Netz;Rufnummer\n089;7654321\n", numbers: "+497654321", says: `--map "COLUMN=area_code"`},
 		{name: "extensions", country: "DE", text: "Number\n12345\n", says: "may be an extension"},
-		{name: "local number", country: "US", text: "Number\n615-5551\n", says: "a complete number of the given country"},
+		{name: "local number", country: "US", text: "Number\n615-5551\n", says: "a complete national number"},
 		{name: "one digit too many", country: "US", text: "Number\n202-555-01401\n", numbers: "+20255501401", says: "is not a national number"},
 		{name: "three parts", country: "US", text: "NPA,NXX,Number,State\n202,555,0140,DC\n615,555,0141,TN\n", numbers: dc1 + " +16155550141"},
 		{name: "country", country: "US", text: "IsoCountryCode,DID\nUS,2025550140\nGB,2079460140\n,2025550141\n", numbers: dc1 + " +442079460140 +12025550141"},
@@ -92,9 +92,10 @@ func TestNumbersInParts(t *testing.T) {
 		{name: "two country columns", text: "Country,Country Code,DID\nBritannia,44,2079460140\n", numbers: "+442079460140"},
 		{name: "country in JSON", country: "US", text: `[{"iso_country": "GB", "number": "2079460140"}]`, numbers: "+442079460140"},
 		{name: "unknown country", country: "US", text: "Country,DID\nEMEA,2079460140\n", says: `to ignore the country column, add --map "Country="`},
-		{name: "country under an unknown heading", country: "US", text: "Market,DID\nUS,2025550140\nGB,2079460140\n", numbers: dc1 + " +12079460140", says: `f:3: warning: column "Market" names another country`},
+		{name: "country under an unknown heading", country: "US", text: "Market,DID\nUS,2025550140\nGB,2079460140\n", numbers: dc1 + " +12079460140",
+			says: `f:3: warning: column "Market" specifies a different country`},
 		{name: "calling codes under an unknown heading", country: "US", text: "Intl,DID\n1,2025550140\n44,2079460140\n", numbers: dc1 + " +12079460140", says: `--map "Intl=country_code"`},
-		{name: "country of an address", country: "US", text: "Service Country,DID\nGB,2079460140\n", numbers: "+12079460140", says: "names another country"},
+		{name: "country of an address", country: "US", text: "Service Country,DID\nGB,2079460140\n", numbers: "+12079460140", says: "specifies a different country"},
 		{name: "Italian area codes", country: "IT", text: "Area Code,Number\n06,69821234\n2,12345678\n333,1234567\n", numbers: "+390669821234 +390212345678 +393331234567"},
 		{name: "states are not countries", country: "US", text: "State,DID\nCA,2025550140\nDE,2025550141\n", numbers: dc2},
 		{name: "trunk zero", text: "DID\n+49 089 7654321\n+44 020 7946 0140\n+39 06 6982 1234\n", numbers: "+49897654321 +442079460140 +390669821234"},
@@ -105,12 +106,12 @@ func TestNumbersInParts(t *testing.T) {
 
 func TestRangesInColumns(t *testing.T) {
 	checkExports(t, []export{
-		{name: "end", country: "US", text: "DID,Thru\n202-555-0140,202-555-0142\n", numbers: dc1, says: `if it is the end of a range, add --map "Thru=last_number"`},
+		{name: "end", country: "US", text: "DID,Thru\n202-555-0140,202-555-0142\n", numbers: dc1, says: `If this column contains the last number of each range, add --map "Thru=last_number"`},
 		{name: "end, mapped", country: "US", text: "DID,Thru\n202-555-0140,202-555-0142\n", columns: map[string]string{"Thru": "last_number"}, numbers: dc3},
 		{name: "last digits", country: "US", text: "DID,To\n202-555-0140,0142\n", numbers: dc1, says: `--map "To=last_number"`},
 		{name: "quantity", country: "US", text: "DID,Qty\n202-555-0140,3\n", numbers: dc1, says: `--map "Qty=range_size"`},
 		{name: "count", country: "US", text: "DID,Number of DIDs in block\n202-555-0140,100\n", numbers: dc1, says: "=range_size"},
-		{name: "both ends", country: "US", text: "DID,Range\n202-555-0140,40-49\n", numbers: dc1, says: "if it is a range"},
+		{name: "both ends", country: "US", text: "DID,Range\n202-555-0140,40-49\n", numbers: dc1, says: "If the value is a range"},
 		{name: "one direct dial", country: "DE", text: "Rufnummer;Durchwahl\n089 76543;21\n", numbers: "+498976543", says: "first_suffix"},
 		{name: "quantity of one", country: "US", text: "DID,Qty,Call Count\n202-555-0140,1,17\n", numbers: dc1},
 		{name: "quantity in JSON", text: `[{"number": "+12025550140", "blockSize": 3}]`, numbers: dc1, says: `--map "blockSize=range_size"`},
@@ -137,7 +138,7 @@ func TestNumbersInIgnoredCells(t *testing.T) {
 		{name: "imported by another row", text: "DID,Forward\n+12025550140,(202) 555-0141\n+12025550141,202.555.0141\n", numbers: dc2},
 		{name: "record fields", text: "DID,LRN\n+12025550140,+13035550000\n", numbers: dc1},
 		{name: "not phone numbers", country: "DE", text: "DID,Created,Day,Id,Host,Price,Division\n+49897654321,2026-03-01 10:00:00,01.03.2026,2b24d246-1234-4567-8901-aa3456789012,192.168.100.200,12345.67,x\n", numbers: "+49897654321"},
-		{name: "only in prose", country: "US", text: "Please port 202-555-0140 and 202-555-0141 on Monday\n", says: "phone numbers only inside other text"},
+		{name: "only in prose", country: "US", text: "Please port 202-555-0140 and 202-555-0141 on Monday\n", says: "only phone numbers that are embedded in other text"},
 		{name: "two in a cell", country: "US", text: "DID\n\"202-555-0140, 202-555-0141\"\n", says: "put each number in its own row"},
 	})
 }
@@ -208,7 +209,7 @@ func TestOrdinaryExports(t *testing.T) {
 		{name: "gzip", text: gz.String(), numbers: dc2},
 		{name: "truncated gzip", text: gz.String()[:gz.Len()-4], says: "cannot be unpacked"},
 		{name: "HTML", text: "<html><style>td {}</style><table><tr><td>Logo</table><TABLE border=1><tr><th>Customer<th>Phone&nbsp;Number<tr><td rowspan=2>A &amp; B</td><td>+12025550140</td></tr><tr><td><s>+12025550141</s></table>",
-			numbers: dc2, fields: "3 +12025550141 customer_assignment A & B", says: "f:3: warning: struck-through rows"},
+			numbers: dc2, fields: "3 +12025550141 customer_assignment A & B", says: "f:3: warning: rows with strikethrough"},
 		{name: "login page", text: "<html><table><tr><td>User<td>Password</table>", says: "login page"},
 		{name: "XML spreadsheet", text: `<?xml version="1.0"?><Workbook><Table><Row><Cell>+12025550140</Cell></Row></Table></Workbook>`, says: "a web page or XML"},
 		{name: "truncated HTML", text: "<table><tr><td>DID<tr><td>+12025550140", says: "truncated HTML table"},
@@ -259,8 +260,9 @@ func TestWorkbookConventions(t *testing.T) {
 			text: book([][]any{{"DID", "Customer"}, {dc1, "Acme"}, {}, {"+12025550141"}, {"+12025550142"}}, func(f *excelize.File) { _ = f.MergeCell(s, "B2", "B4") })},
 		{name: "merged heading", numbers: dc1, says: "column 2 (no heading) has a phone number",
 			text: book([][]any{{"DIDs"}, {dc1, "+13035550150"}}, func(f *excelize.File) { _ = f.MergeCell(s, "A1", "B1") })},
-		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2, says: "f:2: warning: struck-through rows are also read (1)"},
-		{name: "struck rich text", numbers: dc1, says: "struck-through", text: book(one, func(f *excelize.File) {
+		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2,
+			says: "f:2: warning: rows with strikethrough were not skipped (affected rows: 1)"},
+		{name: "struck rich text", numbers: dc1, says: "strikethrough", text: book(one, func(f *excelize.File) {
 			_ = f.SetCellRichText(s, "A2", []excelize.RichTextRun{{Text: dc1, Font: &excelize.Font{Strike: true}}})
 		})},
 		{name: "formula", text: book(one, func(f *excelize.File) { _ = f.SetCellFormula(s, "A3", "A2+1") }), says: `f:3: "DID": found a formula without a saved value`},

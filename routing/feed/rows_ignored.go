@@ -177,13 +177,13 @@ func (r *rowReader) checkRangeColumn(g *region, line int, text string, own e164.
 	r.warn("range in "+g.place, line, func() string {
 		appended := ""
 		if r.planNear(own).VariableLength() {
-			appended = fmt.Sprintf("; if direct-dial digits are appended to the number, map their columns to %s and %s", partFirstSuffix, partLastSuffix)
+			appended = fmt.Sprintf(". If direct-dial digits are appended to the number, map their columns to %s and %s", partFirstSuffix, partLastSuffix)
 		}
-		advice := fmt.Sprintf("; if it is the size of a range, add --map %q; if it is the last digits of a range, add --map %q", g.heading+"="+partSize, g.heading+"="+partLast)
+		advice := fmt.Sprintf(". If the value is the size of a range, add --map %q. If it is the last digits of a range, add --map %q", g.heading+"="+partSize, g.heading+"="+partLast)
 		if strings.ContainsAny(text, "-–") {
-			advice = "; if it is a range, put the range in the number column"
+			advice = ". If the value is a range, put the range in the number column"
 		}
-		return fmt.Sprintf("%s has the value %s, but only the single number %s is read%s%s; to ignore it, add --map %q", g.place, quoted(text), own, appended, advice, g.heading+"=")
+		return fmt.Sprintf("%s has the value %s, but only the single number %s is read%s%s. To ignore this column, add --map %q", g.place, quoted(text), own, appended, advice, g.heading+"=")
 	})
 }
 
@@ -202,7 +202,8 @@ func (r *rowReader) reportIgnored() {
 			found = append(found, warning{line: g.first.line, text: g.describe()})
 		}
 		if !g.notCountries && g.suspect && g.foreignLine > 0 {
-			found = append(found, warning{line: g.foreignLine, text: fmt.Sprintf("%s names another country, but the number is read with --country %s; to use the column, add --map %q", g.place, r.plan.Country, g.heading+"="+partCountry)})
+			found = append(found, warning{line: g.foreignLine, text: fmt.Sprintf("%s specifies a different country, but the number is read with --country %s; to use the column, add --map %q",
+				g.place, r.plan.Country, g.heading+"="+partCountry)})
 		}
 	}
 	slices.SortFunc(found, func(a, b warning) int { return strings.Compare(a.text, b.text) })
@@ -231,11 +232,11 @@ func (g *region) describe() string {
 	case g.heading == "":
 		return text
 	case o.own == 0 && mayBeNumberColumn(g.heading, example):
-		text += fmt.Sprintf("; if these are the numbers to read, add --map %q", g.heading+"="+fieldPublicNumber)
+		text += fmt.Sprintf(". If these are the numbers to read, add --map %q", g.heading+"="+fieldPublicNumber)
 	case o.own != 0 && (g.mayEnd || o.First > o.own && o.First-o.own < e164.MaxSpan):
-		text += fmt.Sprintf("; if it is the end of a range, add --map %q; otherwise move its numbers to the number column", g.heading+"="+partLast)
+		text += fmt.Sprintf(". If this column contains the last number of each range, add --map %q; otherwise move its numbers to the number column", g.heading+"="+partLast)
 	}
-	return text + fmt.Sprintf("; to suppress this warning, add --map %q", g.heading+"=")
+	return text + fmt.Sprintf(". To suppress this warning, add --map %q", g.heading+"=")
 }
 
 // mayBeNumberColumn reports whether advice may map a column with this phone number to

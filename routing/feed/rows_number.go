@@ -101,7 +101,8 @@ func (r *rowReader) expectedNumber(text string, err error) string {
 	case errors.Is(err, phonecell.ErrSuffix):
 		return "a first and a last suffix with the same number of digits, such as 10 and 49"
 	case errors.Is(err, e164.ErrNational):
-		return fmt.Sprintf("a complete number of the given country, or + and a country code; if part of it is in another column, add --map \"COLUMN=%s\" or \"COLUMN=%s\"", partArea, partExchange)
+		return fmt.Sprintf("a complete national number, or an international number starting with +; "+
+			"if part of the number is in another column, add --map \"COLUMN=%s\" or \"COLUMN=%s\"", partArea, partExchange)
 	case errors.Is(err, errExtension):
 		return "a complete number with its area code; this value is too short and may be an extension"
 	}

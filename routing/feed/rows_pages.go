@@ -72,5 +72,5 @@ func (r *rowReader) checkPages() {
 		return
 	}
 	r.partial = true
-	r.note("%s: warning: the file is only part of a paginated API response: %s; fetch all pages and concatenate them into one file", r.file, evidence)
+	r.note("%s: warning: the file is only part of a paginated API response (%s); fetch all pages and concatenate them into one file", r.file, evidence)
 }

@@ -121,10 +121,10 @@ func (r *rowReader) isNational(row []cell) bool {
 
 func (r *rowReader) noteMarkedRows(t *sheet.Table) {
 	if t.Hidden > 0 {
-		r.note("%s: warning: hidden rows are also read (%d)", r.file, t.Hidden)
+		r.note("%s: warning: hidden rows were not skipped (affected rows: %d)", r.file, t.Hidden)
 	}
 	if len(t.Struck) > 0 {
-		r.note("%s:%d: warning: struck-through rows are also read (%d)", r.file, t.Struck[0], len(t.Struck))
+		r.note("%s:%d: warning: rows with strikethrough were not skipped (affected rows: %d)", r.file, t.Struck[0], len(t.Struck))
 	}
 }
 
@@ -138,7 +138,7 @@ func (r *rowReader) billed(line int, c cell) {
 	case r.btn == 0:
 		r.btn = span.First
 	case span.First != 0 && span.First != r.btn:
-		r.wrong(line, c.name, fmt.Sprintf("%s after %s", span.First, r.btn), "one BTN per order; create a separate order for each account")
+		r.wrong(line, c.name, fmt.Sprintf("%s, but an earlier row has %s", span.First, r.btn), "one BTN per order; create a separate order for each account")
 	}
 }
 

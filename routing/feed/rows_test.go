@@ -98,7 +98,7 @@ func TestWorkbooks(t *testing.T) {
 	})
 	file, err := new(RowReader).Read(bytes.NewReader(book), "ports.xlsx")
 	want := "4 +12025550110 routing_authority legacy customer_assignment 00042\n6 +12025550111 routing_authority legacy customer_assignment \n"
-	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: hidden rows are also read (1)") {
+	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: hidden rows were not skipped (affected rows: 1)") {
 		t.Errorf("%v %q\n%s", err, file.Notes, got)
 	}
 	two := workbook(t, func(f *excelize.File) {
@@ -142,9 +142,9 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 		t.Errorf("%v %q", err, file.Notes)
 	}
 	for text, want := range map[string]string{
-		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; choose the column with --map`,
+		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; add --map`,
 		"public_number,routing_authority,DID\n":                                                                  `found columns "public_number" and "DID", which both mean public_number`,
-		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; choose the column with --map`,
+		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; add --map`,
 		"public_number,routing_authority,losing_provider\n+33123456789,none,T\xe9":                               `losing_provider: found "T\xe9", which is not UTF-8, expected UTF-8; if the text should read "Té", add --encoding windows-1252`,
 		"{\"public_number\": \"+33123456789\", \"routing_authority\": \"none\", \"losing_provider\": \"T\xe9\"}": `which is not UTF-8, expected UTF-8; if the text should read`,
 		"+12025550110\n+12025550111\n":                                                                           "found no column public_number, expected a header row with at least public_number",
@@ -173,7 +173,7 @@ func TestNumbersOfAnotherCountryAreNoticed(t *testing.T) {
 		"+2025550110,legacy\n+3125550111,legacy\n":                         "n:2: warning: +2025550110 has country code 20; did you mean +12025550110?",
 		"+4533123456,legacy\n+4533123457,legacy\n+4533123458,legacy\n":     "",
 		"+12025550110,legacy\n+442071838750,legacy\n+33123456789,none\n":   "",
-		"+12025550000 - +12025550099,legacy\n+442071838750,legacy\n":       "n:3: warning: +442071838750 has country code 44, but nearly all other numbers have 1",
+		"+12025550000 - +12025550099,legacy\n+442071838750,legacy\n":       "n:3: warning: +442071838750 has country code 44, but nearly all other numbers have country code 1",
 		"+442071838750,legacy\n+442071838751,legacy\n+2071838752,legacy\n": "n:4: warning: +2071838752 has country code 20; did you mean +442071838752?",
 	} {
 		file, err := new(RowReader).Read(strings.NewReader(head+text), "n")

@@ -298,9 +298,9 @@ func (s *Store) understand(c *change, text string, err error) (Result, error) {
 	case "transition":
 		return Result{}, refusedStep(c, detail)
 	case "override_too_soon":
-		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_from is too soon to reach every edge; use %s or later, or leave it empty", spellInstant(detail))}
+		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_from is too soon for the change to reach every edge; use %s or later, or leave it empty", spellInstant(detail))}
 	case "override_ends":
-		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_until must be after the override starts at %s", spellInstant(detail))}
+		return Result{}, &OverrideError{c.number, fmt.Sprintf("override_until must be later than the override's start time, %s", spellInstant(detail))}
 	case "operation_reused":
 		return Result{}, &OperationError{c.number, c.operation}
 	case "wrong_type":

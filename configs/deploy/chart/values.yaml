@@ -1,5 +1,5 @@
 image: { repository: sipedge, tag: latest, pullPolicy: IfNotPresent }   # build it with ./integration/package
-replicas: 3                       # each requires its own node; removing a failed edge automatically takes a majority
+replicas: 3                       # one edge per node; a majority must be up to remove a failed edge automatically
 nodeSelector: {}
 tolerations: []
 
@@ -22,8 +22,8 @@ secret: sipedge
 adminPort: 8080                   # must match the port in admin.listen, which stays on 127.0.0.1
 
 # How to handle active calls when a pod terminates.
-# restart hands them to the replacement pod, which must run on the same node; a local storage class ensures this.
-# drain rejects new calls and waits for active ones; set gracePeriod above edge.drain_timeout and media.drain_timeout.
+#   restart: hand them to the replacement pod, which must run on the same node. A local storage class ensures this.
+#   drain: reject new calls and wait for active ones. Set gracePeriod above edge.drain_timeout and media.drain_timeout.
 onTerm: restart
 gracePeriod: 60                   # seconds
 

@@ -5,7 +5,7 @@ edge:
   data_dir: {{.Dir}}/data
   token_keys: [ "file:token.key" ]      # must be identical on every edge
 {{- if not (or .Listen.Addr.IsLoopback .Listen.Addr.IsUnspecified)}}
-  peer_listen: "{{.PeerListen}}"        # where the other edges reach this one; open it only to them
+  peer_listen: "{{.PeerListen}}"        # the address that other edges connect to; block all other hosts
 {{- end}}
 
 sip:

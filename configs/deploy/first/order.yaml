@@ -5,7 +5,7 @@ order:
   kind: port_in                         # or port_out
   number_type: local                    # local, mobile, toll_free
   numbers: [ "+12025550100 - +12025550101" ]
-  scope: full                           # or partial; also set billing_number (the BTN)
+  scope: full                           # or partial; for a partial port, also set billing_number (the BTN)
   losing_provider: north
   gaining_provider: speakops
   customer_assignment: cust-1
