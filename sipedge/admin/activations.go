@@ -21,7 +21,7 @@ type Activation struct {
 	Cutover string     `json:"cutover"`
 	Carrier string     `json:"carrier"`
 	Order   string     `json:"order" doc:"The carrier's ID for the port order."`
-	At      time.Time  `json:"at" doc:"When the activation request is sent to the carrier."`
+	At      time.Time  `json:"at" doc:"The scheduled time for sending the activation request to the carrier."`
 	Asked   *time.Time `json:"asked,omitempty" doc:"When the carrier accepted the request."`
 	Proven  *time.Time `json:"proven,omitempty" doc:"When the carrier first reported a number as active. The cutover flips at that time."`
 	Trouble string     `json:"trouble,omitempty" doc:"Why the activation has not happened. Routing is unchanged."`

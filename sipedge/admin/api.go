@@ -124,8 +124,8 @@ func newAPI(s *Server, version string) *API {
 			Components: &huma.Components{
 				Schemas: huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer),
 				SecuritySchemes: map[string]*huma.SecurityScheme{"token": {Type: "http", Scheme: "bearer",
-					Description: "A token created with `sipedge token` and listed in admin.tokens. A viewer can read, an operator can also make changes, and an approver can also approve them. " +
-						"If no tokens are configured, read-only requests from localhost are allowed without one."}},
+					Description: "A token created with `sipedge token` and listed in admin.tokens. A viewer has read-only access, an operator can also make changes, and an approver can also approve changes. " +
+						"If no tokens are configured, read-only requests from localhost do not need a token."}},
 			},
 		},
 		OpenAPIPath:   "/openapi",

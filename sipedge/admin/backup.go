@@ -27,14 +27,14 @@ type Backups interface {
 // RestoreOf is the head of a backup.
 type RestoreOf struct {
 	At         time.Time       `json:"at" doc:"When the backup was created."`
-	Generation uint64          `json:"generation" doc:"The generation of the Redis data that was backed up."`
-	Committed  json.RawMessage `json:"committed" doc:"The revision that was in effect."`
-	Journal    string          `json:"journal,omitempty" maxLength:"128" doc:"The last journal entry in the backup, and its hash."`
+	Generation uint64          `json:"generation" doc:"A counter that increases when Redis restarts or fails over, as recorded in the backup."`
+	Committed  json.RawMessage `json:"committed" doc:"The fleet's cutover schedule at the time of the backup."`
+	Journal    string          `json:"journal,omitempty" maxLength:"128" doc:"The ID and hash of the last journal entry in the backup."`
 }
 
 // RestorePlan is what a restore would do to the chain of the store as it is now.
 type RestorePlan struct {
-	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a later version of it. resumed: an earlier restore of this backup was interrupted and is being resumed."`
+	Chain string `json:"chain" enum:"restored,replaced,kept,resumed" doc:"How the restore affects the fleet's cutover schedule. restored: the schedule was lost and is loaded from the backup. replaced: the backup overwrites a newer, empty schedule. kept: the edges already have the same schedule or a later version. resumed: an interrupted restore of this backup continues."`
 	Says  string `json:"says" doc:"A human-readable summary."`
 }
 
@@ -42,7 +42,7 @@ type RestorePlan struct {
 type RestoredNumbers struct {
 	Written int             `json:"written"`
 	Kept    int             `json:"kept" doc:"Records skipped because Redis or this edge has a newer version."`
-	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"Skipped records whose routing_authority differs from the backup."`
+	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"Skipped records whose current routing_authority differs from the value in the backup."`
 }
 
 // DifferentSide is a number that another side holds than in the backup.
@@ -54,12 +54,12 @@ type DifferentSide struct {
 
 // RestoringNumbers are number records as lines of JSON.
 type RestoringNumbers struct {
-	Rows string `json:"rows" doc:"Number records in the JSON Lines format of sipedge numbers export --revisions."`
+	Rows string `json:"rows" doc:"Number records in JSON Lines format, as written by the command sipedge numbers export --revisions."`
 }
 
 // RestoringDocuments are what the chain needs beside it.
 type RestoringDocuments struct {
-	Revision  string              `json:"revision" doc:"The revision that was in effect when the backup was created."`
+	Revision  string              `json:"revision" doc:"The revision ID of the cutover schedule in the backup."`
 	Lists     [][]byte            `json:"lists,omitempty" doc:"The number lists of active cutovers, with one number per line."`
 	Documents []RestoringDocument `json:"documents,omitempty"`
 	Last      bool                `json:"last,omitempty" doc:"True for the final request of a restore."`
@@ -103,7 +103,7 @@ func BackupBy(b Backups) Resource {
 				out.Differ = some(out.Differ)
 				return out, err
 			})
-		handle(a, op("restore-chain", "chain", "Restore the revision chain if it has been lost on every edge"),
+		handle(a, op("restore-chain", "chain", "Restore the cutover schedule if every edge has lost it"),
 			func(ctx context.Context, in *struct{ Body RestoreOf }) (RestorePlan, error) {
 				return b.RestoreChain(ctx, Asker(ctx), in.Body)
 			})
@@ -117,7 +117,7 @@ func BackupBy(b Backups) Resource {
 func (a *API) backup(b Backups) {
 	op := a.operation(Op{ID: "get-backup", Method: http.MethodGet, Path: "/v1/backup", Tag: "backup", Errors: []int{503},
 		Summary: "Download a backup of the fleet's shared data",
-		Text:    "The file contains number records, orders, plans, approvals, the revision chain and the journal. Restore it with cutoverctl restore."})
+		Text:    "The file contains number records, orders, plans, approvals, the cutover schedule and the journal. Restore it with cutoverctl restore."})
 	r := op.Metadata[ruleKey].(rule)
 	r.stream = true
 	op.Metadata[ruleKey] = r

@@ -19,14 +19,14 @@ const MaxBatch = 500
 // BatchAction is the part that a preview and its batch have in common.
 type BatchAction struct {
 	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately."`
-	At     string `json:"at,omitempty" maxLength:"100" doc:"The new time for move and reschedule. For reschedule the default is the FOC date." example:"22:00 America/Chicago"`
+	At     string `json:"at,omitempty" maxLength:"100" doc:"The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date." example:"22:00 America/Chicago"`
 }
 
 // BatchQuery asks what an action would do to the named or the selected cutovers.
 type BatchQuery struct {
 	BatchAction
 	Cutovers []string `json:"cutovers,omitempty" maxItems:"500"`
-	Select   Selector `json:"select,omitzero" doc:"An alternative to listing cutovers. Selects only cutovers that the action applies to."`
+	Select   Selector `json:"select,omitzero" doc:"Criteria for selecting cutovers instead of listing their IDs. Cutovers that are not eligible for the action are skipped."`
 }
 
 // BatchPreview lists what an action would do.
@@ -54,20 +54,20 @@ type Batch struct {
 // BatchItem is one cutover of a Batch.
 type BatchItem struct {
 	Cutover  string   `json:"cutover" minLength:"1" maxLength:"128"`
-	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest from the preview. The item fails if the cutover has changed since then."`
-	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"The warnings to accept, by name. Applies to the request action."`
+	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest returned by the preview. The action fails for this cutover if the cutover has changed since the preview."`
+	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"The finding codes of the warnings to accept. Used only when action is set to request."`
 }
 
 // BatchReport is the outcome of a Batch.
 type BatchReport struct {
 	Results  []BatchResult `json:"results" nullable:"false"`
-	Revision string        `json:"revision,omitempty" doc:"The ID of the revision that contains all of the routing changes."`
+	Revision string        `json:"revision,omitempty" doc:"The ID of the cutover schedule revision that contains all of the batch's routing changes."`
 }
 
 // BatchResult is the outcome for one cutover.
 type BatchResult struct {
 	Cutover string `json:"cutover"`
-	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. A value of unknown means that Redis did not confirm the change; get the cutover to check its state."`
+	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. A value of unknown means that Redis did not confirm the change. In that case, retrieve the cutover to check its state."`
 	Done    string `json:"done,omitempty" doc:"The last step that succeeded." example:"armed"`
 	Detail  string `json:"detail,omitempty" doc:"The reason for the failure, or a warning."`
 }
@@ -84,7 +84,7 @@ type Switch struct {
 // PlannedSwitch is the cutover of a Switch. It changes nothing until it is armed.
 type PlannedSwitch struct {
 	Cutover Cutover `json:"cutover"`
-	Skipped int     `json:"skipped,omitempty" doc:"How many numbers were skipped because they are already routed to that side."`
+	Skipped int     `json:"skipped,omitempty" doc:"How many numbers were skipped because they are already routed to the requested side (legacy or SpeakOps)."`
 }
 
 // Hold postpones the flip of an armed cutover.
@@ -117,7 +117,7 @@ func BatchesBy(d BatchDesk) Resource {
 				return d.RunBatch(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "plan-switch", Method: http.MethodPost, Path: "/v1/switches", Tag: "cutovers", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Plan a routing change without a port order", Text: "To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error."},
+			Summary: "Plan a routing change without a port order", Text: "To arm the resulting cutover, run a batch with action set to request. Nothing is saved if lint finds an error."},
 			func(ctx context.Context, in *struct{ Body Switch }) (PlannedSwitch, error) {
 				s, err := d.PlanSwitch(ctx, Asker(ctx), in.Body)
 				s.Cutover.inZone()

@@ -26,8 +26,8 @@ type CallKeeper interface {
 // CallList is the calls that were asked for, the latest first.
 type CallList struct {
 	Calls []ladder.Call `json:"calls" nullable:"false"`
-	More  int           `json:"more,omitempty" doc:"The number of additional matching calls."`
-	Kept  ladder.Stats  `json:"kept" doc:"Statistics on the in-memory call history, including evicted calls."`
+	More  int           `json:"more,omitempty" doc:"How many matching calls were omitted because of the limit parameter."`
+	Kept  ladder.Stats  `json:"kept" doc:"Statistics on the in-memory call history, including how many calls were evicted."`
 	Paging
 }
 
@@ -35,7 +35,7 @@ type CallList struct {
 type CallFilter struct {
 	Number  string    `query:"number" maxLength:"32" doc:"The public number or caller ID: a full number starting with +, or its last digits."`
 	Trunk   string    `query:"trunk" maxLength:"128"`
-	Gateway string    `query:"gateway" maxLength:"128" doc:"The gateway that answered or was tried last."`
+	Gateway string    `query:"gateway" maxLength:"128" doc:"The gateway that answered the call, or the last gateway that was tried."`
 	Route   string    `query:"route" maxLength:"128"`
 	Side    string    `query:"routing_authority" enum:"legacy,speakops,none" doc:"The side that calls were routed to. Use none for calls that the edge rejected."`
 	Code    string    `query:"code" pattern:"^([1-6][0-9][0-9]|[1-6]xx|)$" doc:"A final response code, such as 486, or a class, such as 4xx."`
@@ -135,7 +135,7 @@ func capture(a *API, k CallKeeper) {
 func followCalls(a *API, k CallKeeper) {
 	op := a.operation(Op{ID: "follow-calls", Method: http.MethodGet, Path: "/v1/calls/live", Tag: "calls", Errors: []int{503},
 		Summary: "Stream calls as server-sent events",
-		Text:    "A call event is sent with each final response and contains a Call object. A gap event reports how many calls were skipped because the client could not keep up."})
+		Text:    "For each final response, the stream sends a call event that contains a Call object. A gap event reports how many calls were skipped because the client could not keep up."})
 	r := op.Metadata[ruleKey].(rule)
 	r.stream = true
 	op.Metadata[ruleKey] = r

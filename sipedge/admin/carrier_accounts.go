@@ -31,9 +31,9 @@ type CarrierCheck struct {
 	Type    string   `json:"type" doc:"The carrier API that the account uses." example:"telnyx"`
 	Check   string   `json:"check" example:"credentials"`
 	Result  string   `json:"result" enum:"ok,warning,failed,skipped"`
-	Summary string   `json:"summary" doc:"A summary that contains no customer data, credentials or order IDs."`
-	Private string   `json:"private,omitempty" doc:"Details that may contain order IDs, URLs and text from the carrier. Omit them from bug reports."`
-	Fields  []string `json:"fields,omitempty" doc:"The field names in the carrier's response for an order, without their values."`
+	Summary string   `json:"summary" doc:"A summary of the check's result. It contains no customer data, credentials or order IDs."`
+	Private string   `json:"private,omitempty" doc:"Details that may contain order IDs, URLs and text from the carrier. Do not include this field in bug reports."`
+	Fields  []string `json:"fields,omitempty" doc:"The names of the fields that the carrier returned for an order. Values are not included."`
 }
 
 // OpenCarrierOrders are the open port orders at carriers.
@@ -47,7 +47,7 @@ type OpenCarrierOrders struct {
 type OpenCarrierOrder struct {
 	From   string `json:"from" doc:"The order in CARRIER:ORDER format, for use in an import." example:"telnyx:f1486bae-f067-460c-ad43-73a92848f902"`
 	Status string `json:"status" doc:"The status reported by the carrier."`
-	Draft  bool   `json:"draft,omitempty" doc:"The order has not been submitted and may be incomplete."`
+	Draft  bool   `json:"draft,omitempty" doc:"True if the order has not been submitted and may be incomplete."`
 	Order  string `json:"order,omitempty" doc:"The local order ID, if the order has been imported."`
 }
 

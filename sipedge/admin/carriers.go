@@ -32,7 +32,7 @@ type CarrierOrder struct {
 	Carrier    string         `json:"carrier" example:"telnyx"`
 	ID         string         `json:"id" doc:"The carrier's order ID."`
 	SupportKey string         `json:"support_key,omitempty" doc:"The reference number to give the carrier's porting team."`
-	Parent     string         `json:"parent,omitempty" doc:"The parent order or group that this order was split from."`
+	Parent     string         `json:"parent,omitempty" doc:"The parent order or group from which this order was split."`
 	Others     []string       `json:"others,omitempty" doc:"Related carrier orders from the same submission that have not been imported."`
 	Status     string         `json:"status,omitempty" doc:"The status reported by the carrier." example:"foc-date-confirmed"`
 	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the status was last fetched from the carrier."`

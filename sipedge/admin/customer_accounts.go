@@ -25,12 +25,12 @@ type CustomerAccountChange struct {
 	Name          *string `json:"name,omitempty" maxLength:"93"`
 	ZIP           *string `json:"zip,omitempty" maxLength:"15"`
 	AccountNumber *string `json:"account_number,omitempty" maxLength:"25"`
-	PIN           *string `json:"pin,omitempty" writeOnly:"true" doc:"Up to 64 bytes. Only a salted hash is stored."`
+	PIN           *string `json:"pin,omitempty" writeOnly:"true" doc:"The customer's port-out PIN, up to 64 bytes. Only a salted hash is stored."`
 }
 
 // PortOutReview is the data that the gaining carrier submitted, compared with the customer's record.
 type PortOutReview struct {
-	Customer string         `json:"customer_assignment,omitempty" doc:"The customer. Omitted if the numbers do not all belong to one customer, in which case no fields are compared."`
+	Customer string         `json:"customer_assignment,omitempty" doc:"The customer that owns the numbers. If they do not all belong to one customer, this is omitted and nothing is compared."`
 	Fields   []PortOutField `json:"fields"`
 }
 
@@ -38,12 +38,12 @@ type PortOutReview struct {
 type PortOutField struct {
 	Field  string `json:"field" enum:"name,zip,account_number,pin,authorized_name,address,requested_foc,pon,lsr"`
 	Sent   string `json:"sent,omitempty" doc:"The value that the gaining carrier submitted. Always omitted for the PIN."`
-	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"The result of comparing name, zip, account_number or pin. A value of not_checked means that the PIN on file changed after the request arrived."`
+	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"Whether the submitted value matches the customer record. Applies to name, zip, account_number and pin. A value of not_checked means that the PIN on file changed after the request arrived."`
 }
 
 // CustomerPath names a customer.
 type CustomerPath struct {
-	Customer string `path:"customer" minLength:"1" maxLength:"256" doc:"The customer_assignment of the customer's numbers."`
+	Customer string `path:"customer" minLength:"1" maxLength:"256" doc:"The customer, as it appears in the customer_assignment field of number records."`
 }
 
 // CustomerAccountsIn serves the records that port-out requests are compared with.

@@ -32,8 +32,8 @@ type MessagePreview struct {
 
 // MessageResend selects a message to send again.
 type MessageResend struct {
-	Message string `json:"message" enum:"sign,submitted,date,refused,done" doc:"Must be the order's current message."`
-	Channel string `json:"channel,omitempty" enum:"email,webhook" doc:"Defaults to every channel that can reach the contact."`
+	Message string `json:"message" enum:"sign,submitted,date,refused,done" doc:"The message to resend. It must be the message for the order's current state."`
+	Channel string `json:"channel,omitempty" enum:"email,webhook" doc:"The delivery channel. Default: every channel that can reach the contact."`
 }
 
 // StatusLink is the link to the customer's status page for one order.
@@ -46,7 +46,7 @@ type StatusLink struct {
 
 type messageQuery struct {
 	OrderPath
-	Message string `query:"message" enum:"sign,submitted,date,refused,done" doc:"Defaults to the order's current message."`
+	Message string `query:"message" enum:"sign,submitted,date,refused,done" doc:"The message to preview. Default: the message for the order's current state."`
 }
 
 // CustomerMessagesBy serves customer messages and status links. A link grants access without a

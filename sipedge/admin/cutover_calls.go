@@ -19,8 +19,8 @@ type CutoverCallReader interface {
 // CutoverCalls is what became of the calls to the numbers of a cutover, on every edge.
 type CutoverCalls struct {
 	Seconds []CallSecond  `json:"seconds" nullable:"false" doc:"Call counts per second, edge and side. Seconds with no calls are omitted."`
-	Notable []NotableCall `json:"notable" nullable:"false" doc:"Recent calls that failed, were held or were rescued, newest first."`
-	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side, excluding routing exceptions such as rescues."`
+	Notable []NotableCall `json:"notable" nullable:"false" doc:"Recent calls that failed, were delayed, or failed over between legacy and SpeakOps, newest first."`
+	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side (legacy and SpeakOps). Exceptions to normal routing, such as failovers, are excluded."`
 	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
 	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
 	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Unchanged entries are omitted from the seconds field, and the notable field is empty if it has not changed."`
@@ -38,18 +38,18 @@ type SideCall struct {
 
 // CallSecond is the calls that one edge decided within one second for one side.
 type CallSecond struct {
-	At       time.Time `json:"at" doc:"The Redis time of the last call in this second."`
+	At       time.Time `json:"at" doc:"The time of the last call in this one-second interval, according to the Redis clock."`
 	Edge     string    `json:"edge"`
 	Side     string    `json:"routing_authority" enum:"legacy,speakops,none" doc:"The side that the calls were routed to, or none if the edge rejected them."`
 	Calls    int       `json:"calls"`
 	Answered int       `json:"answered,omitempty"`
 	Busy     int       `json:"busy,omitempty" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int       `json:"failed,omitempty"`
-	Held     int       `json:"held,omitempty" doc:"Calls that were delayed by clock uncertainty or a DNS lookup before being routed."`
-	Rescued  int       `json:"rescued,omitempty" doc:"Calls that failed over to this side from the other side."`
+	Held     int       `json:"held,omitempty" doc:"Calls that were delayed while the edge waited for a DNS lookup or determined whether the flip time had passed."`
+	Rescued  int       `json:"rescued,omitempty" doc:"Calls that failed on the other side (legacy or SpeakOps) and were retried on this side."`
 	OneWay   int       `json:"one_way,omitempty" doc:"Calls with one-way audio. Detected only when the edge relays the media."`
 	Short    int       `json:"short,omitempty" doc:"Answered calls that ended within five seconds."`
-	Repeated int       `json:"repeated,omitempty" doc:"Failed, one-way and short calls that were repeat attempts from the same caller to the same number within ten minutes."`
+	Repeated int       `json:"repeated,omitempty" doc:"How many of the failed, one-way and short calls were redials (same caller and number within ten minutes)."`
 }
 
 // NotableCall is a call that somebody will want to look at.

@@ -29,18 +29,18 @@ type Cutover struct {
 	At        *time.Time   `json:"at,omitempty" doc:"The time of the flip, if it has been set."`
 	AtSaid    string       `json:"at_said,omitempty" doc:"The flip time as it was entered: a local time and time zone."`
 	Zone      string       `json:"zone,omitempty" doc:"The time zone in which the cutover's times were entered." example:"America/Chicago"`
-	Return    *time.Time   `json:"rollback_until,omitempty" doc:"The planned end of the rollback window. The old side stays available until then."`
-	Holder    string       `json:"routing_authority" doc:"The side that the numbers are currently routed to."`
-	Steps     []StepOf     `json:"steps" nullable:"false" doc:"The committed routing timeline: which side receives calls, and starting when."`
+	Return    *time.Time   `json:"rollback_until,omitempty" doc:"The planned end of the rollback window. The original side (legacy or SpeakOps) stays available until then."`
+	Holder    string       `json:"routing_authority" doc:"Where the numbers are currently routed: legacy or speakops."`
+	Steps     []StepOf     `json:"steps" nullable:"false" doc:"The committed routing schedule. Each step has a start time and the side (legacy or SpeakOps) that receives calls from then on."`
 	Plan      uint64       `json:"plan_revision" doc:"The plan's version, incremented on every edit."`
-	Author    string       `json:"author" doc:"The operator who last edited the plan. A different person must approve it."`
+	Author    string       `json:"author" doc:"The operator who last edited the plan. A different person must approve the plan."`
 	Approvals []Approval   `json:"approvals,omitempty"`
-	Revision  *RevisionRef `json:"revision,omitempty" doc:"The committed revision that includes this cutover."`
-	Pending   *Pending     `json:"pending,omitempty" doc:"The pending revision that includes this cutover."`
+	Revision  *RevisionRef `json:"revision,omitempty" doc:"The current version of the fleet's cutover schedule, if it includes this cutover."`
+	Pending   *Pending     `json:"pending,omitempty" doc:"A schedule change that includes this cutover and is waiting for confirmation from the edges."`
 	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first call that the new side answered, or the first failed call if none has been answered."`
 	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"When the current plan last passed a rehearsal."`
-	Untested  string       `json:"untested,omitempty" doc:"Which edges placed no test call in the last successful rehearsal, and why."`
-	E911Open  bool         `json:"e911_open,omitempty" doc:"The cutover is armed or flipped, and the E911 address of its numbers is not confirmed."`
+	Untested  string       `json:"untested,omitempty" doc:"The edges that did not place a test call in the last successful rehearsal, and the reason."`
+	E911Open  bool         `json:"e911_open,omitempty" doc:"True if the cutover is armed or has flipped, but the E911 address of its numbers is not confirmed."`
 	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the new side during the monitoring period after the flip."`
 	Next      []Next       `json:"next,omitempty" doc:"Suggested next commands, with the most common first."`
 	Held      *Hold        `json:"held,omitempty" doc:"Set if the cutover is on hold. It stays armed but does not flip until it is resumed."`
@@ -57,15 +57,15 @@ type Next struct {
 type Watch struct {
 	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"Some recent calls failed, but too few to be conclusive. While this is true, finding is never set to works."`
-	Over     bool         `json:"over,omitempty" doc:"Monitoring has ended, so the finding may be out of date."`
-	Since    time.Time    `json:"since" doc:"When this finding was first reported."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"True if some recent calls failed, but too few to be conclusive. In that case, the finding field never has the value works."`
+	Over     bool         `json:"over,omitempty" doc:"True if monitoring has ended, so the result may be out of date."`
+	Since    time.Time    `json:"since" doc:"When this monitoring result was first reported."`
 	Judged   time.Time    `json:"judged" doc:"When the statistics were collected."`
 	Until    time.Time    `json:"until" doc:"When monitoring ends."`
-	Before   WatchedCalls `json:"before" doc:"The baseline: customer calls on the old side during the same weekday and hours of the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."`
-	After    WatchedCalls `json:"after" doc:"Customer calls on the new side."`
+	Before   WatchedCalls `json:"before" doc:"Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."`
+	After    WatchedCalls `json:"after" doc:"Statistics for customer calls on the new side since the flip."`
 	Tests    []WatchTests `json:"tests,omitempty"`
-	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The state of the automatic rollback. Omitted if the plan does not set rollback.auto."`
+	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The auto-rollback state. allowed: not started. acts: running. acted: done. Omitted unless the plan sets rollback.auto."`
 	Because  string       `json:"because,omitempty" doc:"Why the automatic rollback did not happen."`
 }
 
@@ -92,13 +92,13 @@ type WatchTests struct {
 // CarrierTests are test calls that one edge places by a carrier, to come back by the public number.
 type CarrierTests struct {
 	Carrier   string `json:"carrier"`
-	Here      int    `json:"here" doc:"Calls that reached an edge and were answered by the new side with audio."`
-	Failed    int    `json:"failed,omitempty" doc:"Calls that reached an edge but were not answered by the new side or had no audio."`
-	Elsewhere int    `json:"elsewhere,omitempty" doc:"Calls that the PSTN delivered elsewhere or rejected because the number is unassigned."`
-	Uncarried int    `json:"uncarried,omitempty" doc:"Calls that the carrier rejected or did not respond to. These are inconclusive."`
+	Here      int    `json:"here" doc:"Successful test calls: they reached an edge, were answered by the new side, and had audio."`
+	Failed    int    `json:"failed,omitempty" doc:"Test calls that reached an edge but then failed because the new side did not answer or there was no audio."`
+	Elsewhere int    `json:"elsewhere,omitempty" doc:"Test calls that never reached an edge because the PSTN routed them elsewhere or reported the number as unassigned."`
+	Uncarried int    `json:"uncarried,omitempty" doc:"Test calls that were inconclusive because the carrier rejected them or did not respond."`
 	Unclear   int    `json:"unclear,omitempty" doc:"Calls whose destination could not be determined."`
 	Last      string `json:"last,omitempty" doc:"The error from the most recent unsuccessful call."`
-	Uncalled  string `json:"uncalled,omitempty" doc:"Why the most recent call was not placed."`
+	Uncalled  string `json:"uncalled,omitempty" doc:"Why the most recent test call could not be placed."`
 }
 
 // StepOf is one step of a timeline.
@@ -111,16 +111,16 @@ type StepOf struct {
 type RevisionRef struct {
 	ID     string    `json:"id"`
 	Number uint64    `json:"number"`
-	Since  time.Time `json:"since,omitzero" doc:"When the revision was committed."`
+	Since  time.Time `json:"since,omitzero" doc:"When this version of the cutover schedule was committed."`
 }
 
 // Pending is a revision that waits for its members.
 type Pending struct {
 	RevisionRef
 	Proposer string    `json:"proposer"`
-	Deadline time.Time `json:"deadline" doc:"The revision is aborted unless every edge acknowledges it by this time."`
-	Differs  time.Time `json:"differs,omitzero" doc:"The earliest time at which the revision changes routing."`
-	Waiting  []string  `json:"waiting,omitempty" doc:"Edges that have not acknowledged the revision."`
+	Deadline time.Time `json:"deadline" doc:"The time by which every edge must acknowledge the pending change. Otherwise, the change is aborted."`
+	Differs  time.Time `json:"differs,omitzero" doc:"The earliest time at which the pending change affects routing."`
+	Waiting  []string  `json:"waiting,omitempty" doc:"Edges that have not acknowledged the pending change."`
 }
 
 // Approval is one person's word for an action.
@@ -146,14 +146,14 @@ type FirstCall struct {
 type Proposal struct {
 	Cutover  string   `json:"cutover"`
 	Action   string   `json:"action"`
-	Digest   string   `json:"digest" doc:"A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest."`
+	Digest   string   `json:"digest" doc:"A hash that identifies this exact proposal, including its numbers, documents, routing schedule and revisions. An approval is valid only for this digest."`
 	Count    int      `json:"count"`
 	Numbers  []string `json:"numbers" nullable:"false" doc:"The first few affected numbers."`
-	From     string   `json:"from" doc:"The side that the numbers are currently routed to."`
-	To       string   `json:"to" doc:"The side that the numbers will be routed to."`
+	From     string   `json:"from" doc:"Where the numbers are currently routed: legacy or speakops."`
+	To       string   `json:"to" doc:"Where the numbers will be routed: legacy or speakops."`
 	Zone     string   `json:"zone,omitempty" doc:"The cutover's time zone."`
-	Steps    []StepOf `json:"steps" nullable:"false" doc:"The routing timeline after the change. Empty if the time is determined when the change is accepted."`
-	Earliest string   `json:"earliest,omitempty" doc:"How soon the change takes effect, such as 3s after it is accepted."`
+	Steps    []StepOf `json:"steps" nullable:"false" doc:"The routing schedule after the change. Empty if the exact time will not be known until the change is accepted."`
+	Earliest string   `json:"earliest,omitempty" doc:"How soon the change takes effect, as text. For example: 3s after it is accepted."`
 	Says     []string `json:"says" nullable:"false" doc:"A human-readable description of the changes."`
 	Approved string   `json:"approved_before_by,omitempty" doc:"The previous approver. Set only if the proposal has changed since it was approved."`
 	Since    []string `json:"changed_since,omitempty" doc:"What has changed since the last approval."`
@@ -163,7 +163,7 @@ type Proposal struct {
 // Lint is what a plan looks like to a porting desk.
 type Lint struct {
 	Findings []Finding `json:"findings" nullable:"false"`
-	Blocking int       `json:"blocking" doc:"The number of errors and unaccepted warnings."`
+	Blocking int       `json:"blocking" doc:"How many findings block the cutover: all errors, plus any warnings that have not been accepted."`
 	Zone     string    `json:"zone,omitempty" doc:"The cutover's time zone."`
 }
 
@@ -194,7 +194,7 @@ type CutoverPath struct {
 type ProposalQuery struct {
 	CutoverPath
 	Action string `query:"action" required:"true" enum:"arm,cancel,move,flip,rollback"`
-	At     string `query:"at" maxLength:"100" doc:"The new time for a move: an RFC 3339 timestamp, or a local time and time zone."`
+	At     string `query:"at" maxLength:"100" doc:"The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."`
 }
 
 // CutoversOf shows cutovers, and what may be done with them.

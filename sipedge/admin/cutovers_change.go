@@ -52,7 +52,7 @@ type Moving struct {
 // Changed is what became of a change.
 type Changed struct {
 	Cutover  Cutover     `json:"cutover"`
-	State    string      `json:"state" enum:"committed,waiting,aborted" doc:"The state of the change. committed: every active edge has saved it, and it no longer depends on Redis. waiting: the outcome is not known yet. aborted: the previous timeline remains in effect."`
+	State    string      `json:"state" enum:"committed,waiting,aborted" doc:"The state of the change. committed: every active edge has saved the change and can apply it without Redis. waiting: the outcome is not known yet. aborted: the previous routing schedule remains in effect."`
 	Revision RevisionRef `json:"revision"`
 	Says     string      `json:"says" doc:"A human-readable summary."`
 	Missing  []Missing   `json:"missing,omitempty" doc:"Edges that have not acknowledged the change."`
@@ -73,7 +73,7 @@ type Rehearsal struct {
 	At       time.Time        `json:"at"`
 	By       string           `json:"by"`
 	Passed   bool             `json:"passed"`
-	Untested string           `json:"untested,omitempty" doc:"Which edges placed no test call, and why. A rehearsal can pass without test calls."`
+	Untested string           `json:"untested,omitempty" doc:"The edges that did not place a test call, and the reason. A rehearsal can pass without test calls."`
 	Failures []string         `json:"failures" nullable:"false"`
 	Lint     Lint             `json:"lint"`
 	Edges    []RehearsalStage `json:"edges" nullable:"false"`
@@ -107,7 +107,7 @@ func CutoversBy(d CutoverDesk) Resource {
 				l.inZone()
 				return l, err
 			})
-		rehearse := op("rehearse", "Rehearse a cutover", "Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before arming can be approved.")
+		rehearse := op("rehearse", "Rehearse a cutover", "Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before it can be approved for arming.")
 		rehearse.Within = 2 * time.Minute
 		handle(a, rehearse, func(ctx context.Context, in *CutoverPath) (Rehearsal, error) {
 			r, err := d.Rehearse(ctx, Asker(ctx), in.Cutover)
@@ -116,7 +116,7 @@ func CutoversBy(d CutoverDesk) Resource {
 			sentences(r.Lint.Zone, each(r.Failures)...)
 			return r, err
 		})
-		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. The author of the plan cannot approve it. An approval can be used once and is valid until it expires or the plan is edited. A rollback can be approved before the flip.")
+		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. Authors cannot approve their own plans. An approval can be used only once. It becomes invalid when it expires or when the plan is edited. A rollback can be approved before the flip.")
 		approve.Role = Approver
 		handle(a, approve, func(ctx context.Context, in *changing[Approving]) (Cutover, error) {
 			c, err := d.Approve(ctx, Asker(ctx), in.Cutover, in.Body)

@@ -15,8 +15,8 @@ type Emergencies interface {
 
 // EmergencyTargets are the numbers that a request applies to, and the reason for it.
 type EmergencyTargets struct {
-	ID       string   `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9_-]*$" doc:"Identifies the request. Use the same ID to send one request to several edges. Generated if omitted."`
-	Cutovers []string `json:"cutovers,omitempty" maxItems:"200" doc:"Armed or flipped cutovers. All of their numbers are included."`
+	ID       string   `json:"id,omitempty" maxLength:"64" pattern:"^[A-Za-z0-9_-]*$" doc:"The request ID. Use the same ID to send one request to several edges. Generated if omitted."`
+	Cutovers []string `json:"cutovers,omitempty" maxItems:"200" doc:"The IDs of armed or flipped cutovers. The request applies to all of their numbers."`
 	Numbers  []string `json:"numbers,omitempty" maxItems:"1000" doc:"Phone numbers or ranges in E.164 format, up to 1,000 numbers."`
 	Reason   string   `json:"reason" minLength:"1" maxLength:"256"`
 }
@@ -25,13 +25,13 @@ type EmergencyTargets struct {
 type EmergencyRequest struct {
 	EmergencyTargets
 	To  string `json:"to" enum:"legacy,speakops"`
-	For string `json:"for" example:"1h" doc:"How long the emergency switch lasts, up to 24h or cutover.override_max, whichever is shorter."`
+	For string `json:"for" example:"1h" doc:"How long the emergency switch lasts. The maximum is 24h or cutover.override_max, whichever is shorter."`
 }
 
 // EmergencySwitch is an emergency switch.
 type EmergencySwitch struct {
 	ID       string    `json:"id"`
-	To       string    `json:"to" enum:"legacy,speakops,none" doc:"The side that calls are routed to, or none to end earlier emergency switches."`
+	To       string    `json:"to" enum:"legacy,speakops,none" doc:"Where calls are routed. A value of none ends any earlier emergency switches for these numbers."`
 	Cutovers []string  `json:"cutovers,omitempty"`
 	Count    int       `json:"count" doc:"How many numbers the emergency switch applies to."`
 	Numbers  []string  `json:"numbers" nullable:"false" doc:"The affected numbers, limited to the first 1,000."`
@@ -44,15 +44,15 @@ type EmergencySwitch struct {
 // EmergencyResult is what an emergency request achieved.
 type EmergencyResult struct {
 	Switch  EmergencySwitch   `json:"switch"`
-	Edges   []EmergencyEdge   `json:"edges" nullable:"false" doc:"The responding edge, followed by its known peers."`
-	Skipped map[string]string `json:"skipped,omitempty" doc:"Numbers that cannot be routed to that side, each with a reason code. Their routing is unchanged."`
+	Edges   []EmergencyEdge   `json:"edges" nullable:"false" doc:"The result for each edge. The edge that handled the request is listed first, followed by its known peers."`
+	Skipped map[string]string `json:"skipped,omitempty" doc:"Numbers that cannot be routed to the requested side (legacy or SpeakOps), each with a reason code. Their routing is unchanged."`
 }
 
 // EmergencyEdge is whether an edge has applied an emergency request.
 type EmergencyEdge struct {
 	Edge    string `json:"edge" example:"edge-1"`
 	Reached bool   `json:"reached"`
-	Problem string `json:"problem,omitempty" doc:"Why the edge was not reached, or why the emergency switch would not survive a restart of the edge."`
+	Problem string `json:"problem,omitempty" doc:"Why the edge could not be reached, or why it would lose the emergency switch if it restarted."`
 }
 
 // EmergencyList is the emergency switches in effect on one edge.
@@ -69,7 +69,7 @@ func EmergenciesBy(e Emergencies) Resource {
 			func(s *EmergencySwitch) string { return s.From.Format(time.RFC3339) + s.ID },
 			func(page []EmergencySwitch, p Paging) EmergencyList { return EmergencyList{page, p} })
 		handle(a, Op{ID: "start-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency", Tag: "fleet", Errors: []int{404, 409, 422},
-			Summary: "Route numbers to one side immediately, without Redis",
+			Summary: "Route numbers to legacy or SpeakOps immediately, without using Redis",
 			Text:    "The edge applies the emergency switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached."},
 			func(ctx context.Context, in *struct{ Body EmergencyRequest }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), in.Body)

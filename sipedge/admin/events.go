@@ -27,7 +27,7 @@ const (
 // eventsIn is a request for events.
 type eventsIn struct {
 	Last string   `header:"Last-Event-ID" doc:"Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."`
-	Kind []string `query:"kind,explode" maxItems:"16" doc:"Return only events whose kind starts with this prefix, such as cutover."`
+	Kind []string `query:"kind,explode" maxItems:"16" doc:"Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed."`
 }
 
 // EventsOf lets people listen to a bus, by server-sent events.

@@ -19,15 +19,15 @@ type Signal struct {
 	LRN          string    `json:"lrn,omitempty" maxLength:"32" doc:"The call's routing number (rn) in E.164 format. Omit it if the LNP dip showed that the number is not ported."`
 	Forwarded    bool      `json:"forwarded,omitempty" doc:"Whether the call was forwarded."`
 	OnNet        bool      `json:"on_net,omitempty" doc:"Whether the call stayed within the gaining provider's network."`
-	At           time.Time `json:"at,omitzero" doc:"When the signal was observed. Default: now."`
+	At           time.Time `json:"at,omitzero" doc:"When the evidence was observed. Default: now."`
 	Call         string    `json:"call,omitempty" maxLength:"256" doc:"A reference for looking up the call."`
-	Source       string    `json:"source,omitempty" maxLength:"128" doc:"The provider that reported the signal."`
+	Source       string    `json:"source,omitempty" maxLength:"128" doc:"The provider that reported the evidence."`
 }
 
 // Evidence is what a signal did.
 type Evidence struct {
-	Counts bool   `json:"counts" doc:"Whether the signal was accepted as evidence."`
-	Met    bool   `json:"met" doc:"Whether the port is confirmed. If so, an armed cutover flips as soon as all edges can apply the change."`
+	Counts bool   `json:"counts" doc:"Whether the submission counts as evidence of the port."`
+	Met    bool   `json:"met" doc:"Whether there is enough evidence to confirm the port. If so, an armed cutover flips as soon as all edges can apply the change."`
 	Why    string `json:"why"`
 }
 
@@ -36,7 +36,7 @@ func EvidenceBy(d EvidenceDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "signal-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/signals", Tag: "cutovers", Errors: []int{404, 409, 422, 503},
 			Summary: "Submit evidence of a port to an on_evidence cutover",
-			Text:    "Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a signal is not accepted, the response explains why.",
+			Text:    "Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a submission is not accepted, the response explains why.",
 			Within:  30 * time.Second},
 			func(ctx context.Context, in *changing[Signal]) (Evidence, error) {
 				return d.Signal(ctx, Asker(ctx), in.Cutover, in.Body)

@@ -18,9 +18,9 @@ type Explainer interface {
 type Question struct {
 	Number string    `json:"number" minLength:"1" maxLength:"64" doc:"The called number, in E.164 format or as dialed on the trunk." example:"+12025550143"`
 	At     time.Time `json:"at,omitzero" doc:"The time of the call. Default: now."`
-	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, the generic profile determines the SIP response code; the routing decision is not affected."`
+	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, SIP response codes come from the generic trunk profile. The routing decision is not affected."`
 	Caller string    `json:"caller,omitempty" maxLength:"64" doc:"The caller ID, used for loop detection."`
-	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"Simulate a test override from a trunk with trust.test_override."`
+	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"Simulate a test call that is forced to legacy or SpeakOps. Real calls can be forced only on trunks with trust.test_override."`
 	PSAP   bool      `json:"psap,omitempty" doc:"Simulate a PSAP callback from a trunk with trust.psap_callback."`
 }
 
@@ -28,7 +28,7 @@ type Question struct {
 type Explanation struct {
 	Edge         string         `json:"edge"`
 	PublicNumber string         `json:"public_number,omitempty"`
-	At           time.Time      `json:"at" doc:"The Redis time, as estimated by this edge."`
+	At           time.Time      `json:"at" doc:"The time of the call, according to this edge's estimate of the Redis clock."`
 	ClockError   float64        `json:"clock_error_seconds"`
 	Trunk        string         `json:"trunk,omitempty"`
 	Decision     string         `json:"decision" doc:"The decision in the one-line format used in logs and ladders." example:"route speakops via=so1 because=cut"`
@@ -38,7 +38,7 @@ type Explanation struct {
 	Route        string         `json:"route,omitempty"`
 	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI to call instead of the public number, as set in the number record."`
 	Gateways     []string       `json:"gateways,omitempty" doc:"The gateways, in the order in which they are tried."`
-	Until        *time.Time     `json:"until,omitempty" doc:"When a held call will be routed."`
+	Until        *time.Time     `json:"until,omitempty" doc:"When the call will be routed, if the decision is to hold it."`
 	Intent       string         `json:"intent,omitempty"`
 	Outcome      string         `json:"outcome,omitempty" doc:"The outcome, if the call is rejected."`
 	Code         int            `json:"code,omitempty" doc:"The SIP response code sent to the trunk, if the call is rejected."`
@@ -46,7 +46,7 @@ type Explanation struct {
 	Revision     uint64         `json:"revision,omitempty"`
 	PortingState string         `json:"porting_state,omitempty"`
 	Steps        []ExplainStep  `json:"steps" nullable:"false" doc:"The routing rules that were evaluated, in order."`
-	Otherwise    string         `json:"otherwise,omitempty" doc:"What would change the decision."`
+	Otherwise    string         `json:"otherwise,omitempty" doc:"The conditions under which the call would be routed differently."`
 	Turnings     []ExplainTurns `json:"turnings" nullable:"false" doc:"Future times at which the decision changes automatically."`
 }
 
@@ -91,7 +91,7 @@ type questionIn struct {
 	At     time.Time `query:"at" doc:"The time of the call. Default: now."`
 	Trunk  string    `query:"trunk" maxLength:"128" doc:"The inbound trunk."`
 	Caller string    `query:"caller" maxLength:"64" doc:"The caller ID, used for loop detection."`
-	Forced string    `query:"forced" enum:"legacy,speakops" doc:"Simulate a test override."`
+	Forced string    `query:"forced" enum:"legacy,speakops" doc:"Simulate a test call that is forced to legacy or SpeakOps."`
 	PSAP   bool      `query:"psap" doc:"Simulate a PSAP callback."`
 }
 

@@ -22,7 +22,7 @@ type Fleet interface {
 type FleetEdge struct {
 	Edge       string      `json:"edge" doc:"The edge's identity: its edge.id plus a random suffix." example:"edge-1~7k2m"`
 	Self       bool        `json:"self,omitempty" doc:"True for the edge that handled this request."`
-	Member     bool        `json:"member" doc:"Whether the committed revision lists the edge as a fleet member."`
+	Member     bool        `json:"member" doc:"Whether the edge is currently a member of the fleet."`
 	Off        bool        `json:"off,omitempty" doc:"Whether the edge has been declared permanently offline."`
 	Ready      bool        `json:"ready"`
 	Because    string      `json:"because,omitempty" doc:"Why the edge is not ready."`
@@ -32,12 +32,12 @@ type FleetEdge struct {
 	Admin      string      `json:"admin,omitempty" doc:"The address of the edge's admin API." example:"127.0.0.1:8080"`
 	ClockError float64     `json:"clock_error_seconds"`
 	TableAge   float64     `json:"table_age_seconds"`
-	Committed  uint64      `json:"committed" doc:"The number of the revision that the edge is using."`
-	Prepared   uint64      `json:"prepared,omitempty" doc:"The number of the revision that the edge has prepared, while it waits to learn whether that revision was committed or aborted."`
-	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending revision."`
+	Committed  uint64      `json:"committed" doc:"The revision number of the cutover schedule that the edge is using."`
+	Prepared   uint64      `json:"prepared,omitempty" doc:"The revision number of a saved schedule change. Set until the edge learns whether the change was committed or aborted."`
+	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending change to the cutover schedule."`
 	Dialogs    int         `json:"dialogs"`
 	Held       int         `json:"held"`
-	Calls      []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`
+	Calls      []SideCalls `json:"calls,omitempty" doc:"Call results over the last minute, reported separately for legacy and SpeakOps."`
 	Legacy     float64     `json:"legacy_per_second" doc:"The recent rate of calls routed to the legacy side."`
 	SpeakOps   float64     `json:"speakops_per_second"`
 	Refused    float64     `json:"refused_per_second"`
@@ -54,14 +54,14 @@ type SideCalls struct {
 
 // Chain is where the store's chain of revisions stands.
 type Chain struct {
-	Recovered  bool         `json:"recovered" doc:"Whether recovery is complete. No changes can be committed until it is."`
-	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason \"initial setup\"."`
+	Recovered  bool         `json:"recovered" doc:"Whether the cutover schedule has been recovered since Redis last restarted or failed over. Changes are blocked until recovery is complete."`
+	Empty      bool         `json:"empty,omitempty" doc:"True if Redis has no cutover schedule. For a new deployment, run cutoverctl store init --reason \"initial setup\"."`
 	Generation string       `json:"generation,omitempty"`
-	Now        time.Time    `json:"now" doc:"The current Redis time."`
+	Now        time.Time    `json:"now" doc:"The current time on the Redis clock."`
 	Committed  *RevisionRef `json:"committed,omitempty"`
 	Pending    *Pending     `json:"pending,omitempty"`
 	Replicas   int          `json:"replicas"`
-	Blocked    []string     `json:"blocked,omitempty" doc:"Problems that block recovery, and how to fix them."`
+	Blocked    []string     `json:"blocked,omitempty" doc:"Problems that block recovery of the cutover schedule, and how to fix them."`
 }
 
 // FleetList is every edge that has shown itself.
@@ -74,13 +74,13 @@ type FleetList struct {
 type DeclaringOff struct {
 	Reason  string    `json:"reason" minLength:"1" maxLength:"256"`
 	Stopped time.Time `json:"stopped,omitzero" doc:"When the edge stopped handling calls. Omit if unknown."`
-	Confirm string    `json:"confirm" doc:"The edge's identity, repeated to confirm. An edge that is declared off while still running can route calls to the wrong side."`
+	Confirm string    `json:"confirm" doc:"The edge's identity, repeated as confirmation. If you declare an edge off while it is still running, it can misroute calls."`
 }
 
 // Starting is a person's word about a store.
 type Starting struct {
 	Reason  string `json:"reason" minLength:"1" maxLength:"256"`
-	Confirm bool   `json:"confirm" doc:"Set to true to confirm that this Redis has no previous revision chain to restore."`
+	Confirm bool   `json:"confirm" doc:"Set to true to confirm that this is a new deployment with no earlier cutover schedule to restore."`
 }
 
 // DeclaredOff says that the word was taken.
@@ -106,11 +106,11 @@ func FleetOf(f Fleet) Resource {
 			func(ctx context.Context) ([]FleetEdge, error) { return f.Edges(ctx) },
 			func(x *FleetEdge) string { return x.Edge },
 			func(page []FleetEdge, p Paging) FleetList { return FleetList{page, p} })
-		handle(a, Op{ID: "get-chain", Method: http.MethodGet, Path: "/v1/chain", Tag: "fleet", Errors: []int{503}, Summary: "Get the status of the revision chain"},
+		handle(a, Op{ID: "get-chain", Method: http.MethodGet, Path: "/v1/chain", Tag: "fleet", Errors: []int{503}, Summary: "Get the status of the fleet's cutover schedule in Redis"},
 			func(ctx context.Context, _ *struct{}) (Chain, error) { return f.Chain(ctx) })
 		handle(a, Op{ID: "declare-off", Method: http.MethodPost, Path: "/v1/edges/{edge}/declare-off", Tag: "fleet", Errors: []int{404, 409, 422, 503},
 			Summary: "Declare an edge permanently offline",
-			Text:    "An unreachable edge blocks arming, canceling and rolling back because it might still be handling calls. Use this operation to confirm that it has stopped. This cannot be undone: if the edge returns, it joins with a new identity."},
+			Text:    "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to confirm that the edge has stopped. This cannot be undone: if the edge returns, it joins with a new identity."},
 			func(ctx context.Context, in *declareOffIn) (DeclaredOff, error) {
 				if in.Body.Confirm != in.Edge {
 					return DeclaredOff{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "the request is not confirmed; make sure that the edge has stopped, then set confirm to %.80q", in.Edge)
@@ -119,7 +119,7 @@ func FleetOf(f Fleet) Resource {
 				return DeclaredOff{in.Edge, err == nil}, err
 			})
 		handle(a, Op{ID: "init-chain", Method: http.MethodPost, Path: "/v1/chain/init", Tag: "fleet", Errors: []int{409, 422, 503},
-			Summary: "Initialize the revision chain in a new Redis"},
+			Summary: "Initialize the cutover schedule in a new Redis deployment"},
 			func(ctx context.Context, in *struct{ Body Starting }) (Chain, error) {
 				if !in.Body.Confirm {
 					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true; use this operation only for a new deployment, because initializing Redis after data loss can cause inconsistent routing across edges")

@@ -22,7 +22,7 @@ type Report struct {
 // table_stale, ...) and a sentence for people.
 type Reason struct {
 	Because string `json:"because" example:"table_age"`
-	Detail  string `json:"detail,omitempty" doc:"A human-readable explanation. Details that may include host names require the viewer role."`
+	Detail  string `json:"detail,omitempty" doc:"A human-readable explanation. The viewer role is required to see details that may include host names."`
 	Open    bool   `json:"-"` // Detail names no host
 }
 

@@ -15,8 +15,8 @@ type Journal interface {
 
 // JournalEntry is one step.
 type JournalEntry struct {
-	ID       string         `json:"id" doc:"The entry ID: the generation of the Redis data, followed by a sequence number." example:"3-17"`
-	At       time.Time      `json:"at" doc:"The Redis time of the entry."`
+	ID       string         `json:"id" doc:"The entry ID, in two parts. The first part increases when Redis restarts or fails over, and the second is a sequence number." example:"3-17"`
+	At       time.Time      `json:"at" doc:"When the entry was written, according to the Redis clock."`
 	Kind     string         `json:"kind" example:"committed"`
 	Who      string         `json:"who,omitempty"`
 	Cutover  string         `json:"cutover,omitempty"`
@@ -52,7 +52,7 @@ type JournalVerdict struct {
 }
 
 type journalIn struct {
-	Filter []string `query:"filter,explode" maxItems:"16" doc:"Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set."`
+	Filter []string `query:"filter,explode" maxItems:"16" doc:"Filter conditions, in the same format as for other lists. A filtered page can be short or empty even when more pages follow."`
 	After  string   `query:"after" maxLength:"64" doc:"Start after this entry ID. Use -N to get the last N entries, up to 10,000."`
 	Limit  int      `query:"limit" minimum:"1" maximum:"1000" default:"100"`
 }

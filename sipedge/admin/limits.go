@@ -13,11 +13,11 @@ type LimitLister interface{ Limits() LimitList }
 // Limit is how close one trunk is to its limits on this edge.
 type Limit struct {
 	Trunk           string  `json:"trunk" example:"twilio-us"`
-	CPS             float64 `json:"cps,omitempty" doc:"The configured calls-per-second limit, across all edges if limits are shared. Omitted if unlimited."`
+	CPS             float64 `json:"cps,omitempty" doc:"The configured calls-per-second limit. If limits are shared, this is the total for all edges. Omitted if unlimited."`
 	Concurrent      int     `json:"concurrent,omitempty" doc:"The configured concurrent call limit. Omitted if unlimited."`
 	Shared          bool    `json:"shared" doc:"Whether this edge is using a share of the fleet-wide limit, leased from Redis."`
 	ShareCPS        float64 `json:"share_cps,omitempty" doc:"This edge's current calls-per-second allowance."`
-	ShareConcurrent int     `json:"share_concurrent" doc:"This edge's current concurrent call allowance, or 0 if there is no limit or the edge has no share of it."`
+	ShareConcurrent int     `json:"share_concurrent" doc:"How many concurrent calls this edge currently allows. The value is 0 if there is no limit or if this edge has no share of the limit."`
 	Up              int     `json:"up" doc:"Active calls that count toward the limit on this edge."`
 	Asked           uint64  `json:"asked" doc:"Call attempts since the edge started."`
 	OverRate        uint64  `json:"over_rate" doc:"Attempts rejected by the cps limit."`
@@ -29,7 +29,7 @@ type LimitList struct {
 	Limits     []Limit `json:"limits" nullable:"false"`
 	InFlight   int     `json:"in_flight" doc:"INVITEs that are waiting for a final response."`
 	MaxFlight  int     `json:"max_inflight" doc:"The maximum number of INVITEs in progress."`
-	Shed       float64 `json:"shed" doc:"The fraction of new calls, from 0 to 1, being rejected on the most overloaded listener or connection."`
+	Shed       float64 `json:"shed" doc:"The fraction of new calls (0 to 1) that are rejected because of overload, measured on the most overloaded listener or connection."`
 	Dialogs    int     `json:"dialogs"`
 	MaxDialogs int     `json:"max_dialogs"`
 	Paging
@@ -38,7 +38,7 @@ type LimitList struct {
 // LimitsOf shows limits, shares and load.
 func LimitsOf(l LimitLister) Resource {
 	return func(a *API) {
-		handle(a, Op{ID: "list-limits", Method: http.MethodGet, Errors: []int{422}, Path: "/v1/limits", Tag: "limits", Summary: "List trunk limits, this edge's share of them, and its load"},
+		handle(a, Op{ID: "list-limits", Method: http.MethodGet, Errors: []int{422}, Path: "/v1/limits", Tag: "limits", Summary: "List trunk limits, with this edge's share of each limit and current load"},
 			func(_ context.Context, q *ListQuery) (all LimitList, err error) {
 				all = l.Limits()
 				all.Limits, all.Paging, err = selectPage(all.Limits, q, func(x *Limit) string { return x.Trunk })
@@ -58,7 +58,7 @@ type Offender struct {
 	First   time.Time `json:"first"`
 	Last    time.Time `json:"last"`
 	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call."`
-	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"The entry to add under trunks in the configuration if this source is one of your carriers."`
+	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"A suggested trunk definition. If this source is one of your carriers, add the definition under trunks in the configuration."`
 }
 
 // OffenderList is the worst of them.
@@ -89,7 +89,7 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List unknown sources whose traffic is dropped: the 100 busiest, plus any that recently attempted a call"},
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources of dropped traffic, plus any that recently attempted a call"},
 			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
 			func(x *Offender) string { return x.Source },
 			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })

@@ -21,7 +21,7 @@ type ViewLink struct {
 	Cutover string    `json:"cutover"`
 	By      string    `json:"by" doc:"The operator who created the link."`
 	Until   time.Time `json:"until"`
-	Secret  string    `json:"secret,omitempty" doc:"Returned only when the link is created. The link is /console/look/SECRET on any edge."`
+	Secret  string    `json:"secret,omitempty" doc:"The secret part of the link's URL, returned only when the link is created. Open /console/look/SECRET on any edge."`
 
 	Hash string `json:"-"` // of the secret
 }

@@ -13,7 +13,7 @@ import (
 // Selection filters a list and positions a page in it.
 type Selection struct {
 	Filter []string `query:"filter,explode" maxItems:"16" doc:"Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."`
-	After  string   `query:"after" maxLength:"1024" doc:"The value of the next field from the previous page."`
+	After  string   `query:"after" maxLength:"1024" doc:"The pagination cursor. Use the value that the previous response returned as next."`
 }
 
 // ListQuery selects part of a list. The zero value selects all of it.

@@ -15,7 +15,7 @@ type NumberLookups interface {
 type LookupRequest struct {
 	Numbers []string `json:"numbers" minItems:"1" maxItems:"10000" doc:"E.164 numbers and ranges, such as \"+12025550100 - +12025550109\". The limit is 100 numbers, or 10,000 in a dry run." example:"[\"+12025550100\"]"`
 	Source  string   `json:"source,omitempty" maxLength:"63" doc:"A source name from lookups.sources. Default: the first source that responds."`
-	DryRun  bool     `json:"dry_run,omitempty" doc:"Count the lookups without making them."`
+	DryRun  bool     `json:"dry_run,omitempty" doc:"Report how many lookups are needed without performing them."`
 }
 
 // Lookups is the response to a LookupRequest.
@@ -44,10 +44,10 @@ type NumberLookup struct {
 	Reseller      string        `json:"reseller,omitempty"`
 	PortedAt      *time.Time    `json:"ported_at,omitempty"`
 	Source        string        `json:"source,omitempty"`
-	At            *time.Time    `json:"at,omitempty" doc:"When the source responded."`
+	At            *time.Time    `json:"at,omitempty" doc:"When the lookup source responded."`
 	LRNBeforePort string        `json:"lrn_before_port,omitempty" doc:"The LRN before the port, as recorded for the number's open order."`
 	Revision      uint64        `json:"revision,omitempty" doc:"The revision of the number's record, if it has one."`
-	Fields        []LookupField `json:"fields,omitempty" doc:"The record's informational fields, compared with the lookup."`
+	Fields        []LookupField `json:"fields,omitempty" doc:"A comparison of the number record's informational fields with the lookup result."`
 }
 
 // LookupField is a descriptive field of a number record beside the value from a lookup.

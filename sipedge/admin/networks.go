@@ -19,8 +19,8 @@ type CutoverNetworks struct {
 
 // Network is the calls of one originating network by one way.
 type Network struct {
-	Network string         `json:"network,omitempty" doc:"The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. Each edge tracks a few hundred networks and groups the rest under the name other." example:"example.net"`
-	Way     string         `json:"way" enum:"old_provider,forwarded,native,on_net" doc:"How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may have originated within the network of the provider that delivered it."`
+	Network string         `json:"network,omitempty" doc:"The originating network, identified by the domain of its STIR/SHAKEN certificate. For unsigned calls, the domain or address range in P-Asserted-Identity is used. Omitted if unknown. Each edge tracks a few hundred networks and reports the rest as a single network named other." example:"example.net"`
+	Way     string         `json:"way" enum:"old_provider,forwarded,native,on_net" doc:"How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. forwarded: the calls were forwarded from another number. native: the originating network routed the calls directly to you. on_net: the calls may have originated within your own carrier's network."`
 	Trunk   string         `json:"trunk"`
 	Calls   int            `json:"calls"`
 	First   time.Time      `json:"first"`

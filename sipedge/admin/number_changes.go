@@ -24,7 +24,7 @@ type RecordChange struct {
 	At         time.Time     `json:"at"`
 	Revision   uint64        `json:"revision"`
 	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. A value of unrecorded means that the change was made by an earlier release or its history entry has expired."`
-	Who        string        `json:"who,omitempty" doc:"The token name, or user@host for changes made with sipedge numbers."`
+	Who        string        `json:"who,omitempty" doc:"Who made the change: a token name, or user@host if the sipedge numbers command was used."`
 	Via        string        `json:"via,omitempty" doc:"How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."`
 	Source     string        `json:"source,omitempty" doc:"The file or cutover that the change came from."`
 	Reason     string        `json:"reason,omitempty"`

@@ -13,7 +13,7 @@ type NumberHistorian interface {
 // NumberHistory is the orders that a number is or was in, and what happened to them.
 type NumberHistory struct {
 	Orders  []Order        `json:"orders" nullable:"false"`
-	Entries []JournalEntry `json:"entries" nullable:"false" doc:"Up to 1,000 journal entries for these orders and their cutovers, oldest first."`
+	Entries []JournalEntry `json:"entries" nullable:"false" doc:"Up to 1,000 journal entries for the number's orders and their cutovers, oldest first."`
 }
 
 // NumberHistoryOf shows what has happened to a number.

@@ -49,7 +49,7 @@ type NumberRequestList struct {
 
 // RequestingChange asks a second person to approve a change.
 type RequestingChange struct {
-	Fields map[string]string `json:"fields" doc:"The fields to set, in the same format as for set-number."`
+	Fields map[string]string `json:"fields" doc:"The fields to set, in the same format as in the set-number operation."`
 	Reason string            `json:"reason,omitempty" maxLength:"256"`
 }
 
@@ -79,7 +79,7 @@ func NumberRequestsIn(requests NumberRequestStore, store NumberStore) Resource {
 			func(r *NumberRequest) string { return r.PublicNumber },
 			func(page []NumberRequest, p Paging) NumberRequestList { return NumberRequestList{page, p} })
 		handle(a, Op{ID: "request-number-change", Method: http.MethodPost, Path: path, Tag: "numbers", Errors: []int{409, 422, 503},
-			Summary: "Request approval for a change that set-number rejected with approval_required"}, s.request)
+			Summary: "Request approval for a number record change after set-number returns approval_required"}, s.request)
 		handle(a, Op{ID: "approve-number-change", Method: http.MethodPost, Path: path + "/approve", Tag: "numbers", Role: Approver, Errors: []int{404, 409, 412, 422, 503},
 			Summary: "Approve and apply a change requested by another operator"}, s.approve)
 		handle(a, Op{ID: "withdraw-number-change", Method: http.MethodDelete, Path: path, Tag: "numbers", Errors: []int{404, 503},

@@ -83,7 +83,7 @@ type NumberPage struct {
 
 // NumberChange sets fields of a record; those it does not name stay.
 type NumberChange struct {
-	Fields map[string]string `json:"fields" doc:"The fields to set, by name. An empty value clears a field. routing_authority is required for a new number. To change it for an existing number, use a cutover." example:"{\"legacy_route\":\"old\"}"`
+	Fields map[string]string `json:"fields" doc:"The fields to set, by name. An empty value clears a field. A new number requires routing_authority. To change the routing_authority of an existing number, use a cutover." example:"{\"legacy_route\":\"old\"}"`
 	DryRun bool              `json:"dry_run,omitempty" doc:"Preview the change without applying it."`
 	Reason string            `json:"reason,omitempty" maxLength:"256" doc:"The reason to record in the number's history and the journal."`
 }
@@ -94,7 +94,7 @@ type NumberOutcome struct {
 	Outcome      string `json:"outcome" enum:"created,updated,unchanged,deleted,absent"`
 	DryRun       bool   `json:"dry_run,omitempty"`
 	Revision     uint64 `json:"revision,omitempty"`
-	Warning      string `json:"warning,omitempty" doc:"Set if the record refers to a route that does not exist or belongs to the other side."`
+	Warning      string `json:"warning,omitempty" doc:"Set if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route."`
 }
 
 // NumberPath is the number that a path names.
@@ -104,7 +104,7 @@ type NumberPath struct {
 
 type numberQuery struct {
 	NumberPath
-	From string `query:"from" enum:"table,store" default:"table" doc:"Where to read the record: table for this edge's in-memory copy, or store for Redis."`
+	From string `query:"from" enum:"table,store" default:"table" doc:"Where to read the record from. Use table for this edge's in-memory copy, or store for Redis."`
 }
 
 type numberWrite struct {

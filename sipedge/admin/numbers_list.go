@@ -16,7 +16,7 @@ import (
 )
 
 type numberListIn struct {
-	After     string `query:"after" maxLength:"32" doc:"Start after this number. Use the value of the next field from the previous page."`
+	After     string `query:"after" maxLength:"32" doc:"Start after this number. Use the value that the previous response returned as next."`
 	Limit     int    `query:"limit" minimum:"1" maximum:"1000" default:"100"`
 	Prefix    string `query:"prefix" maxLength:"32" doc:"Return only numbers with this prefix, such as +1202."`
 	Suffix    string `query:"suffix" maxLength:"15" pattern:"^[0-9]*$" doc:"Return only numbers that end with these digits, such as 0143."`

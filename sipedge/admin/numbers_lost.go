@@ -26,12 +26,12 @@ const reapplyAtOnce = 5000
 // LostRecord is a record as it was before the store lost it, or its deletion.
 type LostRecord struct {
 	NumberRecord
-	Deleted bool `json:"deleted,omitempty" doc:"True if the lost change was the deletion of this number."`
+	Deleted bool `json:"deleted,omitempty" doc:"True if the number was deleted and Redis lost the deletion."`
 }
 
 // LostPage is some of what the store has lost.
 type LostPage struct {
-	Count   int          `json:"count" doc:"The total number of lost records."`
+	Count   int          `json:"count" doc:"The total number of records that Redis has lost."`
 	Numbers []LostRecord `json:"numbers" nullable:"false" doc:"The lost records, sorted by number. If more than 100,000 records were lost, only an arbitrary subset is listed."`
 	Paging
 }

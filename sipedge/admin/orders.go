@@ -47,7 +47,7 @@ type Order struct {
 	Details            *order.Details   `json:"details,omitempty" doc:"Additional details from operators and carriers. Included only when a single order is requested."`
 	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from this one."`
 	Messages           []OrderMessage   `json:"messages,omitempty" doc:"Sent and pending messages to the customer."`
-	Notices            []Notice         `json:"notices,omitempty" doc:"Notices about the request's side effects and the order's limitations. Included only when a single order is requested."`
+	Notices            []Notice         `json:"notices,omitempty" doc:"Notices about canceled cutovers or customer messages that cannot be sent. Included only when a single order is requested."`
 	Document           json.RawMessage  `json:"document,omitempty" doc:"The full order document. Included only when a single order is requested."`
 }
 
@@ -67,11 +67,11 @@ type OrderList struct {
 
 // PlanFile is what a file of `cutoverctl plan` says.
 type PlanFile struct {
-	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"A YAML or JSON document with an order, a cutover, or both. Its zone key sets the time zone for local times."`
+	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"A YAML or JSON document with an order, a cutover, or both. The document's zone key sets the time zone for local times."`
 	DryRun bool   `json:"dry_run,omitempty" doc:"Parse and lint the document without saving anything."`
 
-	CreateRecords bool `json:"create_records,omitempty" doc:"Create any missing records for the order's numbers, routed to the legacy side."`
-	AddCutover    bool `json:"add_cutover,omitempty" doc:"If the document has no cutover and the order has an FOC date, plan a cutover for that time."`
+	CreateRecords bool `json:"create_records,omitempty" doc:"Create a record for each number in the order that does not have one. New records are routed to the legacy side."`
+	AddCutover    bool `json:"add_cutover,omitempty" doc:"If the document has no cutover and the order has an FOC date, plan a cutover for the FOC date and time."`
 }
 
 // PlanDefaulter is implemented by an OrderDesk that has site-wide defaults.

@@ -28,7 +28,7 @@ var orderEvents = []any{eventAdvanced{}, eventAccountChecked{}, eventLOASigned{}
 type (
 	eventAdvanced struct {
 		Event string `json:"event" enum:"advanced" doc:"The order moved to another porting_state."`
-		To    string `json:"to" doc:"The new porting_state. For states that result from an FOC, exception, cancellation or flip, use the corresponding event instead." example:"submitted"`
+		To    string `json:"to" doc:"The new porting_state. If the state results from an FOC, exception, cancellation or flip, send the corresponding event instead." example:"submitted"`
 	}
 	eventAccountChecked struct {
 		Event  string `json:"event" enum:"account_checked" doc:"The losing provider validated the name, address, account number and PIN against the CSR."`
@@ -49,7 +49,7 @@ type (
 		FOC   eventCommitment `json:"foc"`
 	}
 	eventCommitment struct {
-		Version string `json:"version,omitempty" doc:"The FOC version. Default: derived from its times."`
+		Version string `json:"version,omitempty" doc:"The FOC version. Default: a value derived from the FOC's date and time."`
 		Due     string `json:"due" doc:"The FOC date, as a local time and time zone." example:"2026-03-03 10:00 America/Chicago"`
 		Until   string `json:"until,omitempty" doc:"The end of the FOC window."`
 		Since   string `json:"received,omitempty" format:"date-time" doc:"When the FOC was received. Default: now."`
@@ -86,12 +86,12 @@ type (
 		Numbers []string `json:"numbers,omitempty" doc:"The activated numbers and ranges. Default: all numbers in the order." example:"+12025550100"`
 	}
 	eventServiceChanged struct {
-		Event   string `json:"event" enum:"service_changed" doc:"The status of a checklist item changed. A port cannot settle until e911 is done or not_needed."`
+		Event   string `json:"event" enum:"service_changed" doc:"The status of a checklist item changed. A port cannot settle until the e911 item is set to done or not_needed."`
 		Service string `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
 		State   string `json:"state" enum:"open,done,not_needed"`
 	}
 	eventSnapbackAsked struct {
-		Event  string `json:"event" enum:"snapback_asked" doc:"A snapback was requested, which returns ported numbers to the losing provider."`
+		Event  string `json:"event" enum:"snapback_asked" doc:"A snapback was requested. A snapback returns ported numbers to the losing provider."`
 		By     string `json:"by,omitempty" doc:"Who requested the snapback. Default: the token's name."`
 		Reason string `json:"reason"`
 	}

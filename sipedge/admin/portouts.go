@@ -19,7 +19,7 @@ type PortOutDesk interface {
 
 // PortOut is a request of another carrier for the numbers of an order, as it stands.
 type PortOut struct {
-	Carrier    string     `json:"carrier" doc:"Your carrier, which received the port-out request." example:"telnyx"`
+	Carrier    string     `json:"carrier" doc:"The carrier that currently serves the numbers and received the port-out request." example:"telnyx"`
 	Request    string     `json:"request,omitempty" doc:"The carrier's ID for the request."`
 	SupportKey string     `json:"support_key,omitempty" doc:"The reference number to give the carrier's support team." example:"PO_764725"`
 	Received   time.Time  `json:"received"`
@@ -28,16 +28,16 @@ type PortOut struct {
 	By         string     `json:"by,omitempty" doc:"The operator who responded or proposed the release."`
 	At         *time.Time `json:"at,omitempty" doc:"When the operator responded or proposed the release."`
 	Reason     string     `json:"reason,omitempty" doc:"The reason for the rejection."`
-	Failed     string     `json:"failed,omitempty" doc:"Why the carrier did not accept the last response."`
+	Failed     string     `json:"failed,omitempty" doc:"Why the carrier did not accept your last response to the port-out request."`
 	Says       string     `json:"says" doc:"A human-readable status and next step."`
-	Reasons    []string   `json:"reasons,omitempty" doc:"The rejection reasons that the carrier accepts. Included only when a single order is requested and the port-out has not been rejected."`
+	Reasons    []string   `json:"reasons,omitempty" doc:"Valid reasons for rejecting the port-out. Included only when a single order is requested and the port-out has not been rejected."`
 
-	Review *PortOutReview `json:"review,omitempty" doc:"The submitted data, compared with the customer record. Included only for requests reported by a carrier."`
+	Review *PortOutReview `json:"review,omitempty" doc:"A comparison of the data in the port-out request with the customer record. Included only for requests reported by a carrier."`
 }
 
 // PortOutRequest is a request as a person writes it down.
 type PortOutRequest struct {
-	Carrier         string     `json:"carrier" minLength:"1" maxLength:"128" doc:"Your carrier, which received the port-out request." example:"telnyx"`
+	Carrier         string     `json:"carrier" minLength:"1" maxLength:"128" doc:"The carrier that currently serves the numbers and received the port-out request." example:"telnyx"`
 	Request         string     `json:"request,omitempty" maxLength:"128" doc:"The carrier's ID for the request."`
 	SupportKey      string     `json:"support_key,omitempty" maxLength:"128"`
 	Numbers         []string   `json:"numbers,omitempty" maxItems:"100000" doc:"E.164 numbers and ranges, such as \"+12025550100 - +12025550199\". Required if the order does not exist yet."`
@@ -50,13 +50,13 @@ type PortOutRequest struct {
 type RefusingPortOut struct {
 	Reason string `json:"reason" minLength:"1" maxLength:"64" doc:"A rejection reason that the carrier accepts. The order lists the valid reasons." example:"pin_wrong"`
 	Text   string `json:"text,omitempty" maxLength:"500" doc:"An additional explanation for the carrier."`
-	Told   bool   `json:"told,omitempty" doc:"Set if you have already notified the carrier another way. Required if the carrier's API is not configured."`
+	Told   bool   `json:"told,omitempty" doc:"Set to true if you have already given the carrier your response outside of sipedge. Required if the carrier's API is not configured."`
 }
 
 // ReleasingPortOut lets the numbers go.
 type ReleasingPortOut struct {
 	Text string `json:"text,omitempty" maxLength:"500" doc:"A note to record in the journal."`
-	Told bool   `json:"told,omitempty" doc:"Set if you have already notified the carrier another way. Required if the carrier's API is not configured."`
+	Told bool   `json:"told,omitempty" doc:"Set to true if you have already given the carrier your response outside of sipedge. Required if the carrier's API is not configured."`
 }
 
 type orderChanging[T any] struct {
@@ -80,7 +80,7 @@ func PortOutsBy(d PortOutDesk) Resource {
 			})
 		handle(a, Op{ID: "release-port-out", Method: http.MethodPost, Path: "/v1/orders/{order}/release", Tag: "orders", Errors: []int{404, 409, 422, 503},
 			Summary: "Authorize a port-out request",
-			Text:    "If the two-person rule is on, one person proposes the release and another confirms it. At least one of them must have the approver role."},
+			Text:    "If the two-person rule is on, one person proposes the release and another confirms it. At least one of the two must have the approver role."},
 			func(ctx context.Context, in *orderChanging[ReleasingPortOut]) (Order, error) {
 				return d.ReleasePortOut(ctx, Asker(ctx), in.Order, in.Body)
 			})

@@ -22,7 +22,7 @@ type RestartWaiter interface {
 // Reloaded is the answer to a reload that took force.
 type Reloaded struct {
 	Reloaded       bool     `json:"reloaded"`
-	WaitForRestart []string `json:"wait_for_restart,omitempty" doc:"Changed keys that take effect only after a restart."`
+	WaitForRestart []string `json:"wait_for_restart,omitempty" doc:"Configuration keys that have changed but require a restart to take effect."`
 }
 
 // ReloadBy lets the configuration be read again.

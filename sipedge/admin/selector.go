@@ -10,9 +10,9 @@ import (
 // Selector picks cutovers or orders. An item must meet every condition that is set.
 type Selector struct {
 	All      bool   `json:"all,omitempty" doc:"Select all items."`
-	Due      string `json:"due,omitempty" maxLength:"10" doc:"The due date in each item's time zone: today, tomorrow or YYYY-MM-DD." example:"2026-03-03"`
+	Due      string `json:"due,omitempty" maxLength:"10" doc:"Select items due on this date in their own time zone: today, tomorrow or YYYY-MM-DD." example:"2026-03-03"`
 	Customer string `json:"customer,omitempty" maxLength:"256"`
-	Losing   string `json:"losing,omitempty" maxLength:"256" doc:"The losing provider."`
+	Losing   string `json:"losing,omitempty" maxLength:"256" doc:"Select items with this losing provider."`
 }
 
 // Check returns an error if Due is not valid.

@@ -16,14 +16,14 @@ type Status struct {
 	Listeners []Listener `json:"listeners" nullable:"false"`
 
 	InFlight int `json:"in_flight" doc:"INVITEs that are waiting for a final response."`
-	Held     int `json:"held" doc:"INVITEs that are being held because of clock uncertainty."`
+	Held     int `json:"held" doc:"INVITEs that are delayed while the edge waits for a DNS lookup or determines whether the flip time has passed."`
 	Dialogs  int `json:"dialogs"`
 
-	Calls []SideCalls `json:"calls,omitempty" doc:"Call results for each side over the last minute."`
+	Calls []SideCalls `json:"calls,omitempty" doc:"Call results over the last minute, reported separately for legacy and SpeakOps."`
 
 	Numbers       int     `json:"numbers"`
 	TableAge      float64 `json:"table_age_seconds" doc:"The time since the number table was last synced with Redis. A value of one year means that the table has never been synced."`
-	ClockError    float64 `json:"clock_error_seconds" doc:"The maximum error, in either direction, of this edge's estimate of Redis time."`
+	ClockError    float64 `json:"clock_error_seconds" doc:"The maximum difference, in either direction, between the Redis clock and this edge's estimate of it."`
 	RecordsLost   uint64  `json:"records_lost"`
 	RecordsFailed string  `json:"records_error,omitempty" doc:"Why call records cannot currently be written."`
 	Panics        uint64  `json:"panics"`

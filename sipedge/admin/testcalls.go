@@ -14,7 +14,7 @@ type TestCaller interface {
 
 // TestCallTo says what a test call is for.
 type TestCallTo struct {
-	Side string `json:"routing_authority,omitempty" enum:"legacy,speakops" doc:"Force the call to this side. Default: normal routing."`
+	Side string `json:"routing_authority,omitempty" enum:"legacy,speakops" doc:"Force the call to legacy or SpeakOps. Default: normal routing."`
 }
 
 // TestCall is how a test call went.
@@ -36,7 +36,7 @@ func TestCallsBy(c TestCaller) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "test-number", Method: http.MethodPost, Path: "/v1/numbers/{number}/test", Tag: "numbers", Errors: []int{409, 422}, Within: 30 * time.Second,
 			Summary: "Place a test call and report which side answered and whether there was audio",
-			Text:    "Places a real call from the trunk set in cutover.test_trunk through one of this edge's listeners. The call rings the number's actual destination."},
+			Text:    "Places a real call through one of this edge's listeners, using the trunk specified by cutover.test_trunk. The call rings the number's actual destination."},
 			func(ctx context.Context, in *struct {
 				NumberPath
 				Body TestCallTo

@@ -23,7 +23,7 @@ func Outcome(word string) string {
 var reasons = map[string]string{
 	"number_limit": "the called number exceeded its call limit", "caller_limit": "the caller exceeded its call limit", "caller_blocked": "the caller is blocked", "over_rate": "the trunk exceeded its CPS limit",
 	"over_concurrent": "the trunk reached its concurrent call limit", "overload": "the edge was overloaded", "max_dialogs": "the edge reached its dialog limit",
-	"held_calls_full": "too many calls were already being held because of clock uncertainty", "emergency_number": "the edge does not route emergency numbers", "loop_detected": "a routing loop was detected",
+	"held_calls_full": "too many calls were already waiting for a flip or a DNS lookup", "emergency_number": "the edge does not route emergency numbers", "loop_detected": "a routing loop was detected",
 	"media_ports": "no media ports were available", "sdp_refused": "the SDP offer was rejected", "test_line": "the number is a test line", "test_lines_full": "all test lines were busy",
 	"replaces":       "the call replaces an existing call on the same gateway",
 	"internal_error": "an internal error occurred", "draining": "the edge was draining", "table_not_loaded": "the edge had not loaded its numbers yet", "not_in_fleet": "the edge was not a member of the fleet",
