@@ -10,7 +10,7 @@ import (
 type approveCmd struct {
 	targets
 	Action string `enum:"arm,rollback" default:"arm" help:"Action to approve: arm or rollback (default: ${default})."`
-	Digest string `placeholder:"DIGEST" help:"Approve only if the plan still has this digest. Get it from the operator who planned the cutover."`
+	Digest string `placeholder:"DIGEST" help:"Approve only if the plan still has this digest. Get the digest from the operator who planned the cutover."`
 	Yes    bool   `short:"y" help:"Skip the confirmation prompt."`
 }
 

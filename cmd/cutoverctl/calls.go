@@ -34,7 +34,7 @@ type callsCmd struct {
 
 // Help implements kong.HelpProvider.
 func (callsCmd) Help() string {
-	return "Each edge keeps the SIP messages of active calls, failed calls, calls from test trunks and each trunk's most recent calls. Memory use is limited by telemetry.ladders.memory."
+	return "Each edge keeps the SIP messages of active calls, failed calls, calls from test trunks, and the most recent calls on each trunk. Memory use is limited by telemetry.ladders.memory."
 }
 
 // Run implements the command.

@@ -13,7 +13,7 @@ import (
 )
 
 type carriersCmd struct {
-	Check carriersCheckCmd `cmd:"" help:"Verify credentials, order parsing and webhook setup, without changing anything."`
+	Check carriersCheckCmd `cmd:"" help:"Check that the credentials work, orders can be read and webhooks are set up. Changes nothing."`
 }
 
 type carriersCheckCmd struct {

@@ -30,7 +30,7 @@ func (c *replaceCmd) Run(ctx context.Context, d *desk) error {
 	}
 	question := fmt.Sprintf("Re-register %s? Its old data directory must never be used again, and no other process may run as %s.", c.Edge, c.Edge)
 	if last {
-		question = fmt.Sprintf("Re-register %s as the only edge? The old data directories of this edge and all other edges that used this Redis must never be used again.", c.Edge)
+		question = fmt.Sprintf("Re-register %s as the only edge? You must never reuse the old data directory of any edge that used this Redis, including this edge.", c.Edge)
 	}
 	if err := d.sure(c.Yes, question); err != nil {
 		return err

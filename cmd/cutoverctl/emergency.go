@@ -20,10 +20,10 @@ import (
 const emergencyTimeout = 4 * time.Second
 
 type emergencyCmd struct {
-	Targets []string `arg:"" optional:"" name:"target" placeholder:"CUTOVER|NUMBER" help:"Cutovers, phone numbers or ranges. Omit them to list the switches in effect."`
+	Targets []string `arg:"" optional:"" name:"target" placeholder:"CUTOVER|NUMBER" help:"Cutovers, phone numbers or ranges. Omit them to list the active emergency switches."`
 	To      string   `xor:"action" placeholder:"SIDE" help:"Side to route calls to: legacy or speakops."`
 	For     string   `default:"1h" placeholder:"DURATION" help:"How long the switch lasts, up to 24h (default: ${default})."`
-	End     bool     `xor:"action" help:"End the switch for these targets."`
+	End     bool     `xor:"action" help:"End the emergency switch for these cutovers or numbers."`
 	Reason  string   `placeholder:"REASON" help:"Reason to include in the alert and the journal. Required."`
 	Yes     bool     `short:"y" hidden:"" help:"Has no effect; this command never prompts."`
 }
@@ -32,7 +32,7 @@ type emergencyCmd struct {
 func (emergencyCmd) Help() string {
 	return `Use this when a rollback is not possible, for example because Redis or an edge is down. It needs no approval.
 The request goes to every edge in your configuration file, and each edge forwards it to its peers.
-The switch pages the on-call engineer. It expires automatically, so follow up with a rollback.
+The on-call engineer is paged. An emergency switch expires automatically, so follow up with a rollback.
 Exits with status 3 if an edge was not reached.
 
   cutoverctl emergency c-7 --to legacy --for 1h --reason "SpeakOps is down"

@@ -14,13 +14,13 @@ import (
 
 type evidenceCmd struct {
 	Cutover string `arg:"" placeholder:"CUTOVER" help:"Cutover ID."`
-	Out     string `short:"o" type:"path" placeholder:"FILE" help:"Export calls that still arrive through the losing provider as CSV, to send to the originating carrier. Use - for standard output."`
+	Out     string `short:"o" type:"path" placeholder:"FILE" help:"Write a CSV report for the originating carrier. It lists calls that still arrive through the losing provider. Use - for stdout."`
 	Network string `placeholder:"NETWORK" help:"Show only calls from this originating network."`
 }
 
 // Help implements kong.HelpProvider.
 func (evidenceCmd) Help() string {
-	return "Lists the networks that originate calls to a cutover's numbers, when each was first and last seen, and which ones still route through the losing provider."
+	return "Lists the networks that originate calls to a cutover's numbers. Shows when each network was first and last seen, and whether it still routes through the losing provider."
 }
 
 // Run implements the command.

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +27,7 @@ type explainCmd struct {
 	Caller string `placeholder:"NUMBER" help:"Calling number."`
 	Forced string `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Simulate a test override to legacy or speakops."`
 	PSAP   bool   `name:"psap" help:"Treat the call as an emergency (PSAP) callback."`
-	File   string `type:"existingfile" placeholder:"FILE" help:"Explain every call in a file: decision records (.jsonl), or CSV with a header row (number, trunk, caller, at). Reports calls that would now be routed differently than recorded."`
+	File   string `type:"existingfile" placeholder:"FILE" help:"Explain each call in a CSV file (header: number, trunk, caller, at) or in decision records (.jsonl), and report changed routing."`
 }
 
 // Run asks the edge's own Decide, for one call or a file of them.
@@ -51,11 +52,17 @@ func (c *explainCmd) Run(ctx context.Context, d *desk) error {
 	return d.show(x, func(p *paper) { drawExplanation(p, &x) })
 }
 
+// revisionPrefix matches the schedule revision at the start of a timeline step. Only --json shows it.
+var revisionPrefix = regexp.MustCompile(`^revision \d+: `)
+
 func drawExplanation(p *paper, x *admin.Explanation) {
 	p.line("%s  %s", p.in(bold, orElse(x.PublicNumber, "(no number)")), p.in(shadeOf(x.Kind), x.Decision))
 	p.line("%s", p.in(faint, fmt.Sprintf("evaluated on %s at %s (clock error %s)", x.Edge, instant(x.At), seconds(x.ClockError))))
 	p.line("")
 	for _, s := range x.Steps {
+		if s.Rule == "timeline" {
+			s.Rule, s.Says = "schedule", revisionPrefix.ReplaceAllString(s.Says, "")
+		}
 		p.line("  %-12s  %s", printable(s.Rule), p.in(plain, s.Says))
 	}
 	p.line("")
@@ -63,7 +70,7 @@ func drawExplanation(p *paper, x *admin.Explanation) {
 		p.line("To change this result, %s.", p.in(plain, x.Otherwise))
 	}
 	for _, t := range x.Turnings {
-		p.line("At %s this changes automatically to: %s", p.in(bold, instant(t.At)), p.in(plain, t.Decision))
+		p.line("At %s, the result changes automatically to: %s", p.in(bold, instant(t.At)), p.in(plain, t.Decision))
 	}
 	if len(x.Turnings) == 0 {
 		p.line("No change is scheduled.")
@@ -177,7 +184,8 @@ func drawExplained(p *paper, all []explained) {
 		p.line("%s", p.in(wary, fmt.Sprintf("%s of %d would be routed differently", count(other, "call"), len(all))))
 	}
 	if since > 0 {
-		p.line("%s of %d would be routed differently because the number changed after the call. To use the number's data at the time of the call, run cutoverctl replay FILE", count(since, "call"), len(all))
+		p.line("%s of %d would be routed differently because the number's record changed after the call. "+
+			"To route each call with the data it had at the time, run cutoverctl replay FILE", count(since, "call"), len(all))
 	}
 }
 

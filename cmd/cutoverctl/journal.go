@@ -11,7 +11,7 @@ import (
 type journalCmd struct {
 	Show   journalShowCmd   `cmd:"" default:"withargs" help:"List journal entries, oldest first."`
 	Verify journalVerifyCmd `cmd:"" help:"Verify the journal's hashes. Exits with code 1 if an entry is missing or was modified."`
-	Export journalExportCmd `cmd:"" help:"Export the journal and each order's number list for sipedge audit."`
+	Export journalExportCmd `cmd:"" help:"Export the journal and each order's number list as input for the sipedge audit command."`
 }
 
 type journalShowCmd struct {

@@ -18,14 +18,14 @@ type lookupCmd struct {
 	Numbers []string `arg:"" placeholder:"NUMBER" help:"Up to 10,000 numbers, such as +12025550100 or the range \"+12025550110 - +12025550119\"."`
 	Source  string   `placeholder:"NAME" help:"Query only this source from lookups.sources (default: the first that responds)."`
 	Country string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
-	Write   bool     `help:"Update the descriptive fields of the number records. Never changes routing."`
+	Write   bool     `help:"Save the results, such as the LRN and carrier, in the number records. Never changes routing."`
 	DryRun  bool     `help:"Count the lookups without running them."`
 	Yes     bool     `help:"Skip the confirmation prompt for more than 10 lookups."`
 }
 
 // Help describes the cost and the exit code.
 func (*lookupCmd) Help() string {
-	return "Shows the LRN, network owner, reseller and last port date of each number, and compares them with its record. " +
+	return "Shows the LRN, network owner, reseller and last port date of each number, and compares these with the number's record. " +
 		"Lookups are billed, so this command requires the operator role. Exits with code 1 if a lookup or an update fails."
 }
 

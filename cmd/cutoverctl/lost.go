@@ -11,7 +11,7 @@ import (
 
 type numbersLostCmd struct {
 	Limit int    `default:"1000" placeholder:"N" help:"Show at most N records (default: ${default}). The total includes records not shown."`
-	Rows  bool   `help:"Print JSON Lines for sipedge numbers reapply. Use this if redis.writer is not set on any edge."`
+	Rows  bool   `help:"Print JSON Lines as input for the sipedge numbers reapply command. Use this if no edge has redis.writer set."`
 	After string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 	filterFlag
 }

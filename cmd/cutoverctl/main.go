@@ -68,7 +68,7 @@ type commands struct {
 	Replay     replayCmd     `cmd:"" group:"Cutovers" help:"Replay recorded calls to preview the effect of a plan or configuration change."`
 	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"Show which networks still route calls through the losing provider."`
 	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"Check a cutover for errors and warnings that block arming."`
-	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with a test call to each side."`
+	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with test calls to legacy and SpeakOps."`
 	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
 	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, then request approval to arm them."`
 	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve another operator's cutovers, and arm them if arming was requested."`
@@ -81,7 +81,7 @@ type commands struct {
 	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Ask the carrier to activate a cutover's numbers. The cutover flips on activation."`
 	Flip       flipCmd       `cmd:"" group:"Cutovers" help:"Flip armed cutovers now."`
 	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Route calls back to the previous side. Requires approval."`
-	Emergency  emergencyCmd  `cmd:"" group:"Cutovers" help:"Route calls to one side immediately, even while Redis or an edge is down."`
+	Emergency  emergencyCmd  `cmd:"" group:"Cutovers" help:"Route calls to legacy or SpeakOps immediately, even while Redis or an edge is down."`
 	Store      storeCmd      `cmd:"" group:"Cutovers" help:"Show or initialize the cutover state in Redis."`
 	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"List, verify or export the audit journal."`
 	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Add a note to a cutover, or list its notes."`

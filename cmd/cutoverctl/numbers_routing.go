@@ -37,7 +37,7 @@ func (d *desk) noteRouting(ctx context.Context, edge *client.Client, records []a
 	}
 	if len(differing) > 0 {
 		x := &differing[0]
-		fmt.Fprintf(d.Err, "note: live routing differs from the routing_authority shown for %s; %s is routed to %s. For details: cutoverctl explain %[2]s\n",
+		fmt.Fprintf(d.Err, "note: for %s, live routing differs from the routing_authority shown. %s is routed to %s. For details: cutoverctl explain %[2]s\n",
 			count(len(differing), "number"), printable(x.PublicNumber), printable(x.Authority))
 	}
 }

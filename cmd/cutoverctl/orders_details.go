@@ -46,7 +46,7 @@ func (c *ordersCommentCmd) Run(ctx context.Context, d *desk) error {
 
 type ordersDocumentCmd struct {
 	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Name   string `arg:"" placeholder:"NAME" help:"Document name. If it is loa, the customer is asked to sign the LOA at this URL."`
+	Name   string `arg:"" placeholder:"NAME" help:"Document name. If the name is loa, the customer is asked to sign the LOA at this URL."`
 	URL    string `arg:"" placeholder:"URL" help:"URL of the document. Only the link is stored."`
 	SHA256 string `name:"sha256" xor:"hash" placeholder:"DIGITS" help:"SHA-256 hash of the document, as printed by sha256sum."`
 	File   string `xor:"hash" type:"existingfile" placeholder:"FILE" help:"Compute the hash from this local copy of the document."`

@@ -39,25 +39,25 @@ var eventCommands = []eventCommand{
 		"the losing provider has checked the name, address, account number and PIN. A cutover can be armed only after the account is validated", "",
 		`account o-1007 failed --detail "PIN mismatch"`, telling(accountChecked)},
 	{"submit", "Record that the order was submitted or resubmitted.",
-		"you have sent the order (LSR) to the losing provider, including after correcting a rejection", "a signed LOA. Account validation must not have failed",
+		"you send the order (LSR) to the losing provider, or resend it after a rejection", "a signed LOA. Account validation must not have failed",
 		`submit o-1007`, telling(submitted)},
 	{"foc", "Record a new or changed FOC date.",
 		"you receive the FOC (firm order commitment). Changing the date cancels a cutover that is armed for the old date", "a submitted order",
 		`foc o-1007 "2026-03-03 10:00 America/Chicago"`, telling(committed)},
 	{"reject", "Record a rejection by the losing provider.",
-		"the losing provider rejects the order. After correcting it, run cutoverctl orders submit", "a submitted order",
+		"the losing provider rejects the order. After you correct the order, run cutoverctl orders submit", "a submitted order",
 		`reject o-1007 --reason "ZIP code mismatch; correct the service address"`, telling(raised(order.Rejection))},
 	{"jeopardy", "Record that the FOC date will be missed.",
-		"a carrier sends a jeopardy notice. This cancels an armed cutover", "that the numbers have not been activated",
+		"a carrier sends a jeopardy notice. This cancels an armed cutover", "an order whose numbers are not yet activated",
 		`jeopardy o-1007 --reason "delayed by one day"`, telling(raised(order.JeopardyOf))},
 	{"conflict", "Record that the port is in conflict at the NPAC.",
-		"the losing provider disputes the port at the NPAC or another registry. This cancels an armed cutover", "that the numbers have not been activated",
+		"the losing provider disputes the port at the NPAC or another registry. This cancels an armed cutover", "an order whose numbers are not yet activated",
 		`conflict o-1007 --side losing --reason "no authorization on file"`, telling(raised(order.ConflictOf))},
 	{"clear", "Clear a jeopardy or conflict.",
 		"the jeopardy or conflict is resolved. You must then arm the cutover again", "an open jeopardy or conflict. To clear a rejection, run cutoverctl orders submit",
 		`clear o-1007 jeopardy --side losing --reason "back on schedule"`, telling(cleared)},
 	{"cancel", "Record a request to cancel the port.",
-		"the customer or a carrier withdraws the order. This cancels an armed cutover", "that the numbers have not been activated. After activation, use the snapback command instead",
+		"the customer or a carrier withdraws the order. This cancels an armed cutover", "an order whose numbers are not yet activated. After activation, use the snapback command instead",
 		`cancel o-1007 --by customer --reason "staying with the current provider"`, telling(wanted("cancel_asked"))},
 	{"uncancel", "Withdraw a cancellation request.",
 		"the port should proceed despite an earlier cancellation request", "an unconfirmed cancellation request",
@@ -97,7 +97,7 @@ type eventJSON map[string]any
 
 // tell is a command that makes an event of its flags F.
 type tell[F any] struct {
-	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by the command's value if it takes one."`
+	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by any value described above."`
 	Flags F        `embed:""`
 	Yes   bool     `short:"y" help:"Skip the confirmation prompt when changing several orders."`
 	selectorFlags

@@ -15,7 +15,7 @@ type ordersListCmd struct {
 
 // Help implements kong.HelpProvider.
 func (*ordersListCmd) Help() string {
-	return "The list includes closed orders by default. Add --all to show only open orders."
+	return "The list includes closed orders by default. The --all flag selects all open orders, so it hides closed ones."
 }
 
 // Run implements the command.

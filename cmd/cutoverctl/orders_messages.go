@@ -10,7 +10,7 @@ import (
 
 type ordersMessageCmd struct {
 	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Message string `arg:"" optional:"" enum:"sign,submitted,date,refused,done," default:"" placeholder:"MESSAGE" help:"sign, submitted, date, refused or done (default: the message for the order's current state)."`
+	Message string `arg:"" optional:"" enum:"sign,submitted,date,refused,done," default:"" placeholder:"MESSAGE" help:"Message type: sign, submitted, date, refused or done (default: the message for the order's current state)."`
 	Resend  bool   `help:"Send the message to the order's contact again. Only the current message can be resent."`
 	Channel string `enum:"email,webhook," default:"" placeholder:"CHANNEL" help:"Resend only by email or by webhook."`
 }

@@ -47,7 +47,7 @@ func (c *planInput) items(ctx context.Context, d *desk, edge *client.Client) (it
 	case c.File != "" && (hasFlags || c.Spec != intake.Flags{}):
 		err = errors.New("specify either an order FILE or order flags, not both")
 	case c.File != "" && strings.Join(append(c.Map, c.Country, c.Encoding, c.Sheet), "") != "":
-		err = errors.New("--country, --map, --encoding and --sheet apply only to --from and --numbers; an order FILE must be UTF-8 and sets its country with a top-level key, such as country: US")
+		err = errors.New("--country, --map, --encoding and --sheet apply only to --from and --numbers. For an order FILE, use UTF-8 and set the country with a top-level key, such as country: US")
 	case c.isSheet() && (len(c.Numbers) > 0 || c.Spec.Cutover != ""):
 		err = errors.New("--order is required when --from is combined with --numbers or --cutover")
 	case c.File != "":
@@ -90,7 +90,7 @@ func (c *planInput) readFile(ctx context.Context, d *desk) ([]planItem, error) {
 }
 
 func (c *planInput) readFlags(ctx context.Context, d *desk) ([]planItem, error) {
-	specs, err := c.specs(ctx, d)
+	specs, err := c.specs(ctx, d, "--numbers: ")
 	if err != nil {
 		return nil, err
 	}
@@ -114,15 +114,16 @@ func (c *planInput) location(it *planItem) string {
 	return fmt.Sprintf("%s:%d: ", input.Name(c.From), it.Line)
 }
 
-func (c *planInput) specs(ctx context.Context, d *desk) (specs []intake.Spec, err error) {
+// specs reads the orders. prefix starts each message about c.Numbers: their flag, or "" if they were arguments.
+func (c *planInput) specs(ctx context.Context, d *desk, prefix string) (specs []intake.Spec, err error) {
 	spec := intake.Spec{Flags: c.Spec}
 	if spec.Numbers, err = numbersIn(c.Numbers, c.Country); err != nil {
-		return nil, fmt.Errorf("--numbers: %w", err)
+		return nil, fmt.Errorf("%s%w", prefix, err)
 	}
 	for _, text := range spec.Numbers {
 		if n, err := e164.Parse(text); err == nil {
 			if meant, ok := n.WithoutTrunkPrefix(); ok {
-				fmt.Fprintf(d.Err, "--numbers: warning: %s has a trunk prefix after its country code; did you mean %s?\n", n, meant)
+				fmt.Fprintf(d.Err, "%swarning: %s has a trunk prefix after its country code; did you mean %s?\n", prefix, n, meant)
 			}
 		}
 	}

@@ -50,7 +50,7 @@ func (c *portCmd) Run(ctx context.Context, d *desk) error {
 	drawItems(d.paper(d.Err, items), items)
 	accepts := len(shown) > 0 && !c.Yes && c.AcceptWarnings == ""
 	if accepts && !d.interactive() {
-		return badUsage{errors.New("confirmation is required, but standard input is not a terminal; add --yes, and --accept-warnings REASON to accept the warnings")}
+		return badUsage{errors.New("confirmation is required, but standard input is not a terminal; add --yes, and accept the warnings with --accept-warnings REASON")}
 	}
 	if err := d.sure(c.Yes, portQuestion(items, accepts)); err != nil {
 		return err

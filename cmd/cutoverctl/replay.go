@@ -22,7 +22,7 @@ import (
 const runningConfig = "/etc/sipedge/edge.yaml"
 
 type replayCmd struct {
-	Records    []string `arg:"" optional:"" placeholder:"PATH" help:"Decision records: each edge's data_dir, or a copy of its records (default: the data_dir in --edge-config)."`
+	Records    []string `arg:"" optional:"" placeholder:"PATH" help:"Location of the decision records: each edge's data_dir, or a copy of its records (default: the data_dir in --edge-config)."`
 	Since      moment   `default:"7d" placeholder:"TIME" help:"Replay calls since this time: an RFC 3339 timestamp, or an age such as 7d or 12h (default: ${default})."`
 	Until      moment   `placeholder:"TIME" help:"Replay calls before this time."`
 	Plan       string   `placeholder:"FILE" help:"Route calls as if the cutover in this order file had already flipped."`
@@ -34,7 +34,7 @@ type replayCmd struct {
 // Help implements kong.HelpProvider.
 func (replayCmd) Help() string {
 	return `Reads local decision records and does not contact the edges or Redis. Each recorded call is routed twice, with and
-without the change, using the number's data at the time of the call, including overrides and test calls.
+without the change. Replay uses the number's data at the time of the call, and includes overrides and test calls.
 
   cutoverctl replay --since 7d --plan order.yaml
   cutoverctl replay --new-config edge.new.yaml

@@ -25,8 +25,9 @@ type restoreCmd struct {
 // Help implements kong.HelpProvider.
 func (restoreCmd) Help() string {
 	return `Use this command after Redis has lost all data. Start the edges, with or without their data directories, and connect to
-one that has redis.writer. Numbers are restored first, then the cutover state that edges need to take calls, then orders,
-plans and approvals. Newer data in Redis or on an edge is kept. If the restore is interrupted, run the same command again.`
+an edge that has redis.writer set. Numbers are restored first. Next is the cutover state, which edges need to take calls.
+Orders, plans and approvals are last. Newer data in Redis or on an edge is kept. If the restore is interrupted, run the
+same command again.`
 }
 
 // Run checks the whole file before anything is written.
@@ -114,7 +115,8 @@ func (r *restoring) drawPlan(p *paper) {
 			case turn.At.After(now) && next == "":
 				next = turn.Authority.String() + " at " + instant(turn.At)
 			case turn.At.After(r.b.At) && !turn.At.After(now):
-				passed = cell{"the flip at " + instant(turn.At) + " is now in the past and will be applied. If it was canceled or moved after the backup, run: cutoverctl rollback " + string(live.ID), wary}
+				passed = cell{"the flip at " + instant(turn.At) + " is now in the past and will be applied. " +
+					"If you canceled or moved that flip after the backup, run: cutoverctl rollback " + string(live.ID), wary}
 			}
 		}
 		rows = append(rows, []any{live.ID, live.Count, live.At(now), next, passed})

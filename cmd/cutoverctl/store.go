@@ -9,7 +9,7 @@ import (
 
 // storeCmd groups what concerns the shared store.
 type storeCmd struct {
-	Status storeStatusCmd `cmd:"" default:"1" help:"Show the cutover state in Redis, including its generation and current revision."`
+	Status storeStatusCmd `cmd:"" default:"1" help:"Show the health of the cutover state in Redis and any pending change."`
 	Init   storeInitCmd   `cmd:"" help:"Initialize Redis for a new site."`
 }
 

@@ -14,7 +14,7 @@ type switchCmd struct {
 	From     string   `placeholder:"FILE" help:"Read numbers from a text file or spreadsheet, or - for standard input."`
 	Customer string   `placeholder:"CUSTOMER" help:"Switch all of this customer's numbers."`
 	To       string   `required:"" enum:"speakops,legacy" placeholder:"SIDE" help:"Side to route calls to: speakops or legacy."`
-	At       string   `placeholder:"TIME" help:"Time of the switch, such as '22:00 America/Chicago' (default: on approval)."`
+	At       string   `placeholder:"TIME" help:"Time of the switch, such as '22:00 America/Chicago' (default: as soon as it is approved)."`
 	requestFlags
 	input.Flags
 }
@@ -22,7 +22,8 @@ type switchCmd struct {
 // Help implements kong.HelpProvider.
 func (c *switchCmd) Help() string {
 	return `Plans, lints and rehearses the switch, then prints the command that approves and arms it. If the two-person rule is off,
-it is armed immediately. porting_state does not change. You can cancel or roll back a switch like any other cutover.
+the switch is armed immediately. The numbers keep their porting_state. You can cancel or roll back a switch like any
+other cutover.
 
     cutoverctl switch +12025550100 --to speakops --at "22:00 America/Chicago" --reason "pilot"`
 }
@@ -45,7 +46,7 @@ func (c *switchCmd) Run(ctx context.Context, d *desk) error {
 	if err := in.applyDefaults(ctx, edge); err != nil {
 		return err
 	}
-	specs, err := in.specs(ctx, d)
+	specs, err := in.specs(ctx, d, "")
 	if err != nil {
 		return badUsage{err}
 	}

@@ -16,7 +16,7 @@ import (
 const exitSound = 6
 
 type testcallCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"Number to dial, in the format that the trunk's carrier sends: +12025550100, or a test line extension."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number or test line extension to dial. Use the same format as the trunk's carrier, such as +12025550100."`
 
 	Via       string     `required:"" placeholder:"HOST:PORT" help:"SIP address of the edge (default port: ${sip_port}, or ${sips_port} for TLS)."`
 	Transport string     `enum:"udp,tcp,tls" default:"udp" placeholder:"TRANSPORT" help:"SIP transport: udp, tcp or tls (default: ${default})."`
@@ -66,9 +66,9 @@ const (
 
 // Help implements kong.HelpProvider.
 func (testcallCmd) Help() string {
-	return `Calls NUMBER through an edge as a carrier trunk would. Once the call is answered, it plays a test tone with a unique
-marker every second, sends the --dtmf digits and hangs up. It reports who answered, the setup time and the audio quality in
-both directions. Outbound audio is measured only if the far end sends RTCP or echoes the tone.
+	return `Calls NUMBER through an edge as a carrier trunk would. Once the call is answered, testcall plays a test tone with a
+unique marker every second, sends the --dtmf digits and hangs up. It reports who answered, the setup time and the audio
+quality in both directions. Outbound audio is measured only if the far end sends RTCP or echoes the tone.
 
 This host must be listed in a trunk's sources (trunks[].sources). The routing decision is shown if that trunk has
 trust.diagnostics, or if you provide a token for the admin API (--token and --edge).

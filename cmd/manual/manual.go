@@ -56,7 +56,7 @@ func Pages() (all []Page) {
 			{"upgrade", "Install, upgrade and downgrade the deb or rpm package"},
 			{"containers", "Run in Docker or Kubernetes"},
 			{"operate", "Reload, restart, drain and stop an edge"},
-			{"fleet", "Add, remove and replace edges, and handle one that fails"},
+			{"fleet", "Add, remove and replace edges, and handle edge failures"},
 			{"redis", "Configure Redis and its users"},
 			{"managed-redis", "Use ElastiCache or another managed Redis service"},
 			{"security", "Authenticate trunks, renew certificates, and set limits and firewall rules"},
@@ -64,7 +64,7 @@ func Pages() (all []Page) {
 			{"backup", "Back up, restore and recover from data loss"},
 		}},
 		{"How-to guides: troubleshooting", [][2]string{
-			{"emergency", "Bring calls back at once, even while Redis is down"},
+			{"emergency", "Reroute calls immediately, even while Redis is down"},
 			{"trouble", "Fix failed calls, missing calls and audio problems"},
 			{"stuck", "Fix a cutover that is not progressing"},
 			{"calls", "Trace a call and explain its routing"},

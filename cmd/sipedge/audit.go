@@ -15,8 +15,8 @@ import (
 // auditCmd reads what edges have written down and looks for broken promises.
 type auditCmd struct {
 	Files    []string      `arg:"" type:"path" help:"Record files or directories from every edge. For a full audit, pass each edge's data_dir."`
-	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Check trunk trust settings against this edge configuration, and report exceptions granted to untrusted trunks."`
-	OneClock time.Duration `placeholder:"TIME" help:"Order calls by the host clock instead of Redis time. Use only if all edges ran on one host. TIME is the maximum delay between an INVITE and its routing decision."`
+	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file. Its trust settings are used to report routing exceptions that were granted to untrusted trunks."`
+	OneClock time.Duration `placeholder:"TIME" help:"Sort calls by the host clock instead of Redis time. Use only if all edges ran on one host. TIME is the maximum delay between an INVITE and its routing decision."`
 	JSON     bool          `help:"Print findings, flips and totals as JSON."`
 }
 
@@ -26,15 +26,16 @@ func (c *auditCmd) Help() string {
 (data_dir/cutover/store-journal.jsonl, or the output of "cutoverctl journal export") and the cutover number lists
 (data_dir/cutover/lists). Every call is checked against these guarantees:
 
-  P1  The call went to the side that held the number when it was routed. Any exception (override, trusted test
-      override, loop guard, emergency callback or rescue) met its conditions.
+  P1  The call went to the side (legacy or SpeakOps) that was serving the number at that time. Any exception
+      (override, trusted test override, loop guard, emergency callback or rescue) met its conditions.
   P2  After any edge routes a call to the post-flip side, no edge routes a later call to the pre-flip side. The
       Porcupine checker verifies that each number's history is linearizable. Numbers with too many calls to check
       are counted separately.
   P5  The call went to only one side, and only through that side's gateways.
 
 The audit runs offline and contacts neither the edges nor Redis. Each finding shows the records that violate a
-guarantee. Anything that cannot be verified from the given files is counted. Exits with code 4 if there is a violation.
+guarantee. The report also counts anything that cannot be verified from the given files. Exits with code 4 if there
+is a violation.
 
   sipedge audit /var/lib/sipedge-1 /var/lib/sipedge-2 /var/lib/sipedge-3 --config edge.yaml`
 }
@@ -140,7 +141,7 @@ func writeJournal(b *strings.Builder, t *audit.Totals) {
 		b.WriteString("  no journal found, so the expected side of each number is unknown; pass each edge's data_dir\n")
 		return
 	}
-	fmt.Fprintf(b, "%d journal entries: %s committed, %s; %s checked against them\n", t.Entries, count(t.Revisions, "revision"), count(len(t.Flips), "flip"), count(t.ByHolder, "call"))
+	fmt.Fprintf(b, "%d journal entries: %s committed, %s; %s checked against the journal\n", t.Entries, count(t.Revisions, "schedule change"), count(len(t.Flips), "flip"), count(t.ByHolder, "call"))
 	for i, f := range t.Flips {
 		if i == shownFlips {
 			fmt.Fprintf(b, "  and %d more flips; use --json to list all\n", len(t.Flips)-i)
@@ -149,7 +150,7 @@ func writeJournal(b *strings.Builder, t *audit.Totals) {
 		fmt.Fprintf(b, "  %s to %-8s at %s  %s  %s\n", f.Cutover, f.To, f.At.UTC().Format("2006-01-02 15:04:05.000000Z"), near("last call before", f.Last), near("first call after", f.First))
 	}
 	if n := t.Linear + t.TooLong; n > 0 {
-		fmt.Fprintf(b, "  porcupine: linearizable history verified for %s", count(t.Linear, "number"))
+		fmt.Fprintf(b, "  porcupine: consistent routing order (linearizability) verified for %s", count(t.Linear, "number"))
 		if t.TooLong > 0 {
 			fmt.Fprintf(b, "; %s had too many calls to check", count(t.TooLong, "number"))
 		}

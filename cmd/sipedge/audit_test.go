@@ -111,9 +111,9 @@ func TestAuditByTheJournal(t *testing.T) {
 	}})
 	chainFiles(t, filepath.Join(dir, "a"))
 	code, out, errs := call(t, "audit", dir)
-	if code != exitOK || !strings.Contains(out, "1 revision committed, 1 flip; 2 calls checked against them") ||
+	if code != exitOK || !strings.Contains(out, "1 schedule change committed, 1 flip; 2 calls checked against the journal") ||
 		!strings.Contains(out, "c-7 to speakops at 2026-03-01 10:00:00.000000Z  last call before -500.000 ms (a)  first call after +250.000 ms (a)") ||
-		!strings.Contains(out, "porcupine: linearizable history verified for 1 number") {
+		!strings.Contains(out, "porcupine: consistent routing order (linearizability) verified for 1 number") {
 		t.Errorf("%d\n%s%s", code, out, errs)
 	}
 	late := auditFiles(t, map[string][]string{"b/records/decisions.jsonl": {`EDGE b CALL c3 SIDE legacy z9hG4bK1 b3 ` + at("10:00:01")}})

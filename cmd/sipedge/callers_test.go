@@ -44,7 +44,7 @@ func TestCheckNamesUnknownCallers(t *testing.T) {
 		}
 	})
 	code, out, warned := call(t, "check", "--config", file)
-	if code != exitOK || !strings.HasSuffix(out, ", 1 warning\n") || strings.Count(warned, "\n") != 1 || !strings.Contains(warned, "a call from 192.0.2.77 at ") || !strings.HasSuffix(warned, "add this to trunks: "+line+"\n") {
+	if code != exitOK || !strings.HasSuffix(out, ", 1 warning\n") || strings.Count(warned, "\n") != 1 || !strings.Contains(warned, "a call from 192.0.2.77 at ") || !strings.HasSuffix(warned, "add this entry under trunks: "+line+"\n") {
 		t.Errorf("%d %q\n%s", code, out, warned)
 	}
 	if err := os.WriteFile(filepath.Join(data, "callers.json"), []byte("{"), 0o600); err != nil {

@@ -21,7 +21,7 @@ func (c *checkCmd) Help() string {
 	return `Reports all errors in the file at once. If the file is valid, also checks this host and Redis, and tests every Redis
 command that the edge needs without writing anything. If Redis is unreachable, prints a warning, because an edge can start
 without it. If Redis responds but does not meet the requirements, exits with code 3.
-Also lists unknown sources that tried to call the edge, each with the trunk entry that would allow it.`
+Also lists unknown sources that tried to call the edge, and suggests a trunk entry for each.`
 }
 
 // Run prints one line about a configuration that loads, or all its mistakes.

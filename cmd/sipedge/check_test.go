@@ -93,7 +93,7 @@ func TestCommandLine(t *testing.T) {
 		{[]string{"chek"}, exitUsage, "", "see sipedge --help"},
 		{[]string{"check", "--confg", "x"}, exitUsage, "", "--confg"},
 		{[]string{"version"}, exitOK, "sipedge ", ""},
-		{[]string{"version"}, exitOK, "calls in it       1 to 5  2 to 5  DATA_DIR/journal/", ""},
+		{[]string{"version"}, exitOK, "call journal entries     1 to 5  2 to 5  DATA_DIR/journal/", ""},
 		{[]string{"version", "--json"}, exitOK, `"program": "sipedge"`, ""},
 	} {
 		code, out, err := call(t, c.args...)

@@ -22,11 +22,11 @@ type devCmd struct {
 	Data     string         `type:"path" placeholder:"DIR" help:"Keep records and journals in this directory instead of deleting them on exit."`
 	Call     string         `placeholder:"NUMBER" help:"Call this number, print the SIP messages and exit. The exit code is 0 if the call was answered."`
 	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"Use this caller ID for --call (default: ${default})."`
-	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force --call to legacy or speakops with the X-SpeakOps-Route header."`
+	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force the --call test call to legacy or speakops with the X-SpeakOps-Route header."`
 	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"With --call, hang up this long after the answer (default: ${default})."`
-	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place --call through a running edge, such as another sipedge dev."`
+	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place the --call test call through a running edge, such as another sipedge dev."`
 	Edges    int            `default:"3" placeholder:"N" help:"Run this many edges, 1 to 5, on consecutive ports where possible (default: ${default}, or 1 with --call)."`
-	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Flip ten numbers under live traffic this long after startup; 0 disables the cutover (default: ${default})."`
+	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Delay between startup and the flip of ten demo numbers; 0 disables the cutover (default: ${default})."`
 	Dark     time.Duration  `placeholder:"TIME" help:"Simulate a SpeakOps outage this long after the flip, to practice a rollback."`
 	More     bool           `help:"List every demo number, address, test line and command at startup."`
 	NoDesk   bool           `help:"Do not load the sample port orders."`

@@ -134,7 +134,7 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 			{"+12025550120", "legacy", 200, "legacy-a", `legacy +test_override\n`},
 			{"+12025550121", "", 200, "speakops-a", `speakops +port_active\n`},
 			{"+18005550123", "", 200, "speakops-a", `speakops +record\n`},
-			{"+12025550140", "", 486, "", `legacy +port_pending\n(?s:.*)ended\n +busy, 486 to the caller \(legacy-a returned 486\)`},
+			{"+12025550140", "", 486, "", `legacy +port_pending\n(?s:.*)ended\n +busy, sent 486 to the caller \(legacy-a returned 486\)`},
 			{"+12025550142", "", 200, "legacy-b", `(?s:.*)ended\n +answered by legacy-b after `},
 			{"+12025550150", "", 603, "", `refused +603 +override_block\n`},
 			{"+12025550151", "", 200, "speakops-a", `speakops +override_force_speakops\n`},
@@ -187,7 +187,7 @@ func TestDevCancel(t *testing.T) {
 			t.Errorf("the caller saw %s; want %s", got, want)
 		}
 	}
-	out.shows(t, `ended\n +canceled, 487 to the caller`)
+	out.shows(t, `ended\n +canceled, sent 487 to the caller`)
 }
 
 func TestDevHangsUpOnCtrlC(t *testing.T) {
@@ -253,7 +253,7 @@ func TestDevShowsACutover(t *testing.T) {
 		}
 	}
 	code, says, errs := call(t, "audit", data)
-	if code != exitOK || !strings.Contains(says, "1 flip;") || !strings.Contains(says, "linearizable history verified for 10 numbers") || strings.Contains(says, "not verified") {
+	if code != exitOK || !strings.Contains(says, "1 flip;") || !strings.Contains(says, "(linearizability) verified for 10 numbers") || strings.Contains(says, "not verified") {
 		t.Errorf("audit: %d\n%s%s", code, says, errs)
 	}
 }

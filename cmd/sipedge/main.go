@@ -47,7 +47,7 @@ type commands struct {
 }
 
 const description = `A SIP edge for number porting. It receives calls from upstream trunks and routes each one to the legacy provider or
-to SpeakOps, depending on which side holds the called number.
+to SpeakOps, depending on which one currently serves the called number.
 
 To try it locally, run "sipedge dev".
 For production, create a configuration with "sipedge init" (configs/edge.example.yaml lists every key), validate it with

@@ -22,7 +22,7 @@ type NumbersCmd struct {
 	Get       getCmd       `cmd:"" help:"Print number records as JSON, one object per number."`
 	Set       setCmd       `cmd:"" help:"Create or update one number record."`
 	Delete    deleteCmd    `cmd:"" help:"Delete number records."`
-	Reapply   reapplyCmd   `cmd:"" help:"Restore records that Redis lost, from an export made with --revisions. Newer records in Redis are kept."`
+	Reapply   reapplyCmd   `cmd:"" help:"Restore lost records to Redis from an export made with --revisions. Newer records in Redis are kept."`
 }
 
 type importCmd struct {

@@ -160,7 +160,7 @@ func (c *reconcileCmd) settle(ctx context.Context, s streams, store *feed.Store,
 	case len(extra) == 0:
 		return nil
 	case !c.Delete:
-		_, err := fmt.Fprintf(s.Out, "%s: kept %s found in Redis but not in the file; use --delete to remove\n", name, count(len(extra), "number"))
+		_, err := fmt.Fprintf(s.Out, "%s: kept %s found only in Redis; use --delete to remove numbers that are not in the file\n", name, count(len(extra), "number"))
 		return err
 	case c.DryRun:
 		_, err := fmt.Fprintf(s.Out, "%s: %s would be deleted\n", name, count(len(extra), "number"))

@@ -20,7 +20,7 @@ type exportCmd struct {
 	File string `arg:"" optional:"" default:"-" placeholder:"FILE" help:"Output file, or - for standard output. The extension selects the format: .csv, .tsv, .xlsx, .json or .jsonl (default: CSV). An existing file is replaced only after the export succeeds."`
 	RedisFlags
 	JSON      bool `name:"json" help:"Write JSON Lines to standard output."`
-	Revisions bool `help:"Add a revision column, which lets import refuse records that changed after the export and lets reapply restore records that Redis lost."`
+	Revisions bool `help:"Add a revision (record version) column. The import command uses it to refuse records that changed after the export. The reapply command needs it to restore lost records."`
 }
 
 // otherFormats are extensions that promise a format that export does not write.

@@ -176,7 +176,7 @@ func TestNumbersDiffAndReconcile(t *testing.T) {
 		t.Fatalf("a dry run wrote something:\n%s", again)
 	}
 	out, errs, code = numbers(t, with(redis, "reconcile", path)...)
-	if code != exitFailed || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused in ") || !strings.Contains(out, "kept 1 number found in Redis but not in the file") {
+	if code != exitFailed || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused in ") || !strings.Contains(out, "kept 1 number found only in Redis") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	right := file(t, "right.csv", "public_number,routing_authority,legacy_route\n+12025550143,legacy,new\n+12025550144,speakops,\n+12025550199,legacy,\n")

@@ -16,7 +16,7 @@ import (
 
 // countryFlag belongs to numbers on the command line.
 type countryFlag struct {
-	Country string `placeholder:"US" help:"Two-letter country for numbers without a country code."`
+	Country string `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 }
 
 // numbers reads numbers and ranges as people write them.

@@ -73,7 +73,8 @@ func (svc *Service) plan(ctx context.Context, of admin.RestoreOf) (plan admin.Re
 	case len(own.Schedule) > 0 && own.Previous != rev.ID:
 		err = admin.NewProblem(http.StatusConflict, "other_chain", "cannot restore: cutover %s was armed after Redis was reinitialized; cancel it or let it settle, then restore again", own.Schedule[0].ID)
 	default:
-		plan = admin.RestorePlan{Chain: replaced, Says: "Redis was reinitialized after this backup and has no active cutovers. The backup will replace its cutover state, and edges will reject calls for a few seconds while they rejoin."}
+		plan = admin.RestorePlan{Chain: replaced, Says: "Redis was reinitialized after this backup and has no active cutovers. " +
+			"The backup will replace the cutover state in Redis, and edges will reject calls for a few seconds while they rejoin."}
 	}
 	if silent := silentMembers(rev, beats, s.Now); err == nil && len(silent) > 0 && (plan.Chain == restored || plan.Chain == replaced) {
 		plan.Says += fmt.Sprintf(" Verify that these unresponsive edges are stopped: %s. An edge that is still running with its old data directory would keep routing calls with stale data.", strings.Join(silent, ", "))
@@ -101,7 +102,7 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 	}
 	for i := range beats {
 		if b := &beats[i]; b.Number > 0 && s.Now.Sub(b.At) < runner.Missing {
-			return fmt.Sprintf("%s is at revision %d", b.Edge, b.Number)
+			return fmt.Sprintf("%s still has version %d of the cutover state", b.Edge, b.Number)
 		}
 	}
 	for _, o := range s.Blocked {
@@ -264,7 +265,8 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 	case err != nil:
 		return out, problem(err)
 	case !there:
-		return out, admin.NewProblem(http.StatusConflict, "refused", "cannot restore orders and plans: the current cutover state did not come from this backup; the edges restore their own copies automatically")
+		return out, admin.NewProblem(http.StatusConflict, "refused", "cannot restore orders and plans, because the current cutover state did not come from this backup. "+
+			"The edges automatically restore their own copies of orders and plans")
 	case m.Done:
 		out.Kept = len(in.Documents)
 		return out, nil // what people have deleted since stays deleted

@@ -2,6 +2,7 @@
 package build
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -53,6 +54,13 @@ func Of(program string, known ...formats.Format) Info {
 	return i
 }
 
+// labels replaces unclear format names in the table. JSON output keeps the names, which scripts read.
+var labels = map[string]string{
+	"revisions in it": "cutover journal entries",
+	"calls in it":     "call journal entries",
+	"store clock":     "Redis clock state",
+}
+
 // Print writes it as JSON, or for people. Their first line stays as it is: scripts read it.
 func (i Info) Print(out io.Writer, first string, asJSON bool) error {
 	if asJSON {
@@ -71,7 +79,7 @@ func (i Info) Print(out io.Writer, first string, asJSON bool) error {
 	}
 	fmt.Fprintf(t, "platform\t%s\n\nFORMAT\tREADS\tWRITES\tFILES\n", i.Platform)
 	for _, f := range i.Formats {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", f.Name, span(f.Reads), span(f.Writes), f.Files)
+		fmt.Fprintf(t, "%s\t%s\t%s\t%s\n", cmp.Or(labels[f.Name], f.Name), span(f.Reads), span(f.Writes), f.Files)
 	}
 	return t.Flush()
 }

@@ -32,7 +32,7 @@ type Flags struct {
 	FOCDate   string `group:"Order" name:"foc-date" placeholder:"TIME" help:"FOC date and time: \"2026-03-03 10:00 America/Chicago\"."`
 	FOCTime   string `group:"Order" name:"foc-time" placeholder:"HH:MM" help:"Default time of day for FOC dates."`
 	FOCUntil  string `group:"Order" name:"foc-until" placeholder:"TIME" help:"End of the FOC window."`
-	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"FOC version (default: the FOC time)."`
+	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"Version label for the FOC (default: the FOC time)."`
 	Zone      string `group:"Order" placeholder:"ZONE" help:"Default time zone, such as America/Chicago."`
 	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Read 3/4/2026 as mdy or dmy (default: mdy if the country is US)."`
 
@@ -49,9 +49,9 @@ type Flags struct {
 type CutoverFlags struct {
 	Cutover        string `group:"Cutover" placeholder:"ID" help:"Cutover ID (default: the order ID)."`
 	Mode           string `group:"Cutover" enum:"scheduled,manual,on_evidence," default:"" placeholder:"MODE" help:"What triggers the flip: scheduled, manual or on_evidence (default: scheduled)."`
-	At             string `group:"Cutover" placeholder:"TIME" help:"Time of the flip (default: the FOC time). A time such as \"22:00 America/Chicago\" uses the FOC date, if any, or else its next occurrence."`
+	At             string `group:"Cutover" placeholder:"TIME" help:"Flip time (default: the FOC time). \"22:00 America/Chicago\" means 22:00 on the FOC date, or the next 22:00 if no date is set."`
 	Window         string `group:"Cutover" placeholder:"OPEN/CLOSE" help:"Cutover window, such as 2026-03-03T09:00/2026-03-03T11:00 (default: 1h before the flip to 4h after it)."`
-	RollbackWhen   string `group:"Cutover" placeholder:"TEXT" help:"Condition for a rollback."`
+	RollbackWhen   string `group:"Cutover" placeholder:"TEXT" help:"Description of when to roll back."`
 	RollbackBy     string `group:"Cutover" placeholder:"NAME" help:"Operator who decides on a rollback."`
 	RollbackWithin string `group:"Cutover" placeholder:"DURATION" help:"How long the old side stays ready for a rollback, such as 4h."`
 }

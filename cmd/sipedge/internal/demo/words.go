@@ -70,7 +70,7 @@ func (e Ended) String() string {
 			tried = append(tried, a.Gateway+" sent no final response")
 		}
 	}
-	return fmt.Sprintf("%s, %d to the caller (%s)", strings.ReplaceAll(e.Outcome, "_", " "), e.Code, strings.Join(tried, "; "))
+	return fmt.Sprintf("%s, sent %d to the caller (%s)", strings.ReplaceAll(e.Outcome, "_", " "), e.Code, strings.Join(tried, "; "))
 }
 
 func seconds(ms int64) string {

@@ -98,7 +98,7 @@ func (h health) Health() admin.Report {
 		}
 	})
 	if offset := h.clock.StoreOff().Round(time.Second); offset != 0 {
-		effect := ", and cutovers flip on Redis time. Fix the Redis host's clock. If that clock was behind, the edges recover immediately; if it was ahead, recovery takes twice as long as the offset"
+		effect := ", and cutovers flip on Redis time. Fix the Redis host's clock. If that clock was slow, the edges recover immediately. If it was fast, recovery takes twice as long as the clock difference"
 		if h.clock.Status().Skew != 0 {
 			effect = ". Cutovers still flip on time, because the edges' own clocks agree. Fix the Redis host's clock; the edges detect the change automatically"
 		}

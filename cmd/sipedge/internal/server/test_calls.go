@@ -140,7 +140,7 @@ func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) 
 				}
 			}
 		}
-		return nil, localListener{}, fmt.Errorf("trunk %s does not accept calls from this edge; add the address of a UDP or TCP listener to its sources", t.ID)
+		return nil, localListener{}, fmt.Errorf("trunk %s does not accept calls from this edge; add the address of one of the edge's UDP or TCP listeners to the trunk's sources", t.ID)
 	}
 	return nil, localListener{}, fmt.Errorf("cutover.test_trunk: trunk %s does not exist", cfg.Cutover.TestTrunk)
 }

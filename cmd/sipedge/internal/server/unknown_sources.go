@@ -46,7 +46,7 @@ func SaveUnknownSources(ctx context.Context, cfg *configs.Edge, edge admin.Offen
 			continue
 		}
 		if err := writeUnknownSources(unknownSourcesFile(cfg), callers); err != nil {
-			log.Warn("cannot save unknown sources for sipedge check", "error", err.Error())
+			log.Warn("cannot save the list of unknown sources", "error", err.Error())
 			continue
 		}
 		saved = callers
@@ -78,7 +78,7 @@ func UnknownSourceWarnings(cfg *configs.Edge, now time.Time) (warnings []string)
 		if err != nil || now.Sub(c.Last) > unknownSourceMaxAge || belongsToTrunk(cfg, source) {
 			continue
 		}
-		warnings = append(warnings, fmt.Sprintf("a call from %s at %s did not match any trunk; if this is one of your carriers, add this to trunks: %s", c.Source, c.Last.UTC().Format("2006-01-02 15:04:05Z"), c.Trunk))
+		warnings = append(warnings, fmt.Sprintf("a call from %s at %s did not match any trunk; if the source is one of your carriers, add this entry under trunks: %s", c.Source, c.Last.UTC().Format("2006-01-02 15:04:05Z"), c.Trunk))
 	}
 	return warnings
 }
