@@ -137,8 +137,8 @@ func TestEveryChangeIsAccountable(t *testing.T) {
 		{name: "CLI names the other side's route", number: free, do: cli("set " + free + " legacy_route=speakops-main"), output: "belongs to speakops", via: "cli", entry: "legacy_route: typo"},
 		{name: "CLI sets a destination", number: free, do: cli("set " + free + " legacy_route= speakops_destination=" + shadow + " --reason pbx"), via: "cli", entry: shadow + "; reason: pbx"},
 		{name: "import sets a destination", number: free, do: file("import", imported), via: "import", entry: "+12025550178; from change.csv", journal: fmt.Sprintf("%x", sha256.Sum256([]byte(imported)))},
-		{name: "import edits the side", number: free, do: file("import", "public_number,routing_authority\n"+free+",speakops\n"), code: failed, output: "cannot be edited"},
-		{name: "reapply with a forged revision", number: free, do: file("reapply", forged), code: failed, output: "last held by legacy"},
+		{name: "import edits the side", number: free, do: file("import", "public_number,routing_authority\n"+free+",speakops\n"), code: failed, output: "cannot be changed directly"},
+		{name: "reapply with a forged revision", number: free, do: file("reapply", forged), code: failed, output: "last belonged to legacy"},
 
 		{name: "console sets an override", number: free, do: console("block"), code: http.StatusOK, output: "Record history", via: "console", entry: "override_reason: (none)"},
 		{name: "override ends", number: free, do: ctl(anna, "override end "+free+" --reason fixed"), via: "api", entry: "reason: fixed"},
@@ -152,9 +152,9 @@ func TestEveryChangeIsAccountable(t *testing.T) {
 		{name: "the list shows it", number: free, do: shows("override list", "trial")},
 
 		{name: "API deletes", number: free, do: ctl(anna, "numbers delete "+free+" --yes --reason moved"), via: "api", entry: "reason: moved"},
-		{name: "API re-creates on the other side", number: free, do: ctl(anna, "numbers set "+free+" routing_authority=speakops"), code: conflict, output: "last held by legacy"},
-		{name: "CLI re-creates on the other side", number: free, do: cli("set " + free + " routing_authority=speakops"), code: failed, output: "last held by legacy"},
-		{name: "import re-creates on the other side", number: free, do: file("import", "public_number,routing_authority\n"+free+",speakops\n"), code: failed, output: "last held by legacy"},
+		{name: "API re-creates on the other side", number: free, do: ctl(anna, "numbers set "+free+" routing_authority=speakops"), code: conflict, output: "last belonged to legacy"},
+		{name: "CLI re-creates on the other side", number: free, do: cli("set " + free + " routing_authority=speakops"), code: failed, output: "last belonged to legacy"},
+		{name: "import re-creates on the other side", number: free, do: file("import", "public_number,routing_authority\n"+free+",speakops\n"), code: failed, output: "last belonged to legacy"},
 		{name: "the other side is requested", number: free, do: ctl(anna, "numbers set "+free+" routing_authority=speakops --request")},
 		{name: "and approved", number: free, do: ctl(bo, "numbers approve "+free+" --yes"), via: "api", entry: "routing_authority=speakops; approved by ops-bo"},
 		{name: "CLI deletes", number: free, do: cli("delete " + free), via: "cli", entry: "deleted porting_state=settled"},

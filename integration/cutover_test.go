@@ -307,7 +307,7 @@ func TestACutoverByTwoPeople(t *testing.T) {
 	for _, kind := range []string{"planned", "rehearsed", "approved", "arm_committed", "first_call", "cutover_flipped", "cutover_rolled_back"} {
 		lab.Until(t, patience, kind+" in the journal", func() bool { return strings.Contains(p.does(viv, 2, 0, "journal"), kind) })
 	}
-	p.proved("2 flips; 3 calls checked against them", "1 call routed by the exception rescue_early_disconnect", "1 call routed by the exception fallback_after_cut")
+	p.proved("2 flips; 3 calls checked against the journal", "1 call routed as an exception, with reason rescue_early_disconnect", "1 call routed as an exception, with reason fallback_after_cut")
 }
 
 // proved lets the auditor hold what the edges have written against their own

@@ -186,7 +186,7 @@ func numbersGoneWrong(add adder) {
 		time.Sleep(4 * time.Second) // every edge must know of it first
 		s.call("127.0.0.1", numberOf("blocked"))
 	}, "an override blocks the number", of(numberOf("blocked"))...)
-	add("a record with a route of the other side", call(numberOf("wrong_route")), "the route in the number record belongs to the other side", of(numberOf("wrong_route"))...)
+	add("a record with a route of the other side", call(numberOf("wrong_route")), "the number record specifies a legacy route for SpeakOps calls, or the reverse", of(numberOf("wrong_route"))...)
 	add("an emergency number", call("911"), "an emergency number was dialed", "calls", "--because", "emergency_number")
 	for i, dialled := range []string{"alice", "12", "*98", "+", "++12025550143", "12025550143x", "+1202555014312345678"} {
 		from := fmt.Sprintf("127.0.1.%d", i+1)
@@ -218,7 +218,7 @@ func atTheDoor(add adder) {
 		time.Sleep(200 * time.Millisecond)
 	}, "too many calls to this number", "calls", "--number", numberOf("crowded"), "--because", "number_limit")
 	for _, c := range []struct{ what, line, more, from string }{
-		{"a route that this edge did not give out", "did not issue; an outbound proxy setting must name only this edge: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
+		{"a route that this edge did not give out", "did not issue; if the sender uses an outbound proxy, set it to this edge's address only: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
 		{"an extension that no proxy here knows", "Bad Extension: teleport", "Proxy-Require: teleport\r\n", "127.0.3.3"},
 		{"no breadth is left", "Max-Breadth", "Max-Breadth: 0\r\n", "127.0.3.4"},
 	} {

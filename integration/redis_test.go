@@ -216,7 +216,7 @@ func TestManagedStoreIsNamed(t *testing.T) {
 	l.Import()
 	l.Edit(atRedis, fmt.Sprintf("  addresses: [ %q ]\n", managed(t, l.Redis.Addr())))
 	edge := l.Start("edge")
-	for _, says := range []string{"not allowed from script", "Redis Cloud and Redis Software do not allow it", "use a self-managed Redis or Valkey server"} {
+	for _, says := range []string{"not allowed from script", "Redis Cloud and Redis Software do not allow INFO in scripts", "use a self-managed Redis or Valkey server"} {
 		lab.Until(t, patience, "the log and /readyz to say: "+says, func() bool {
 			code, body := edge.Get("/readyz")
 			return code == 503 && strings.Contains(body, says) && strings.Contains(edge.Text(), says)
@@ -250,7 +250,7 @@ func TestCheckLooksAtTheStore(t *testing.T) {
 		"drops keys":   {do: set("CONFIG", "SET", "maxmemory-policy", "allkeys-lru"), says: "set it to noeviction"},
 		"managed": {do: func(t *testing.T, l *lab.Lab) {
 			l.Edit(atRedis, fmt.Sprintf("  addresses: [ %q ]\n", managed(t, l.Redis.Addr())))
-		}, code: 3, says: "use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow it)"},
+		}, code: 3, says: "use a self-managed Redis or Valkey server (Redis Cloud and Redis Software do not allow INFO in scripts)"},
 		"password":          {do: set("CONFIG", "SET", "requirepass", "x"), code: 3, says: "sipedge: redis at ADDR: authentication failed; check redis.username"},
 		"missing right":     {do: set("ACL", "SETUSER", "default", "-evalsha"), code: 3, says: "'evalsha'"},
 		"renamed command":   {server: []string{"--rename-command", "EVALSHA", ""}, do: func(*testing.T, *lab.Lab) {}, code: 3, says: "sipedge: redis at ADDR: a required command is unavailable"},

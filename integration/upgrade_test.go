@@ -174,7 +174,7 @@ func TestRollingUpgradeWithArmedCutovers(t *testing.T) {
 	if v := answer[admin.JournalVerdict](p, viv, 0, "journal", "verify"); !v.Whole {
 		t.Errorf("the journal: %+v", v)
 	}
-	p.proved(fmt.Sprint(armed, " flips; 6 calls checked against them"))
+	p.proved(fmt.Sprint(armed, " flips; 6 calls checked against the journal"))
 }
 
 // planAndArm submits a plan, accepts its warnings and arms it, retrying while the fleet is busy.

@@ -29,7 +29,7 @@ var sentences = map[routing.Because]string{
 
 	becauseNumberLimit:   "too many calls to this number (limits.per_number)",
 	becauseEmergency:     "an emergency number was dialed on a trunk; the edge never routes emergency calls",
-	becauseHeldFull:      "too many calls are being held because of clock uncertainty (clock.max_held)",
+	becauseHeldFull:      "too many calls are already waiting for a flip or a DNS lookup (clock.max_held)",
 	becauseLoop:          "the Via headers show that the call has looped",
 	becauseOverload:      "the edge is overloaded: messages are queued too long, or too many calls are in setup (limits.overload)",
 	becauseCallerLimit:   "too many calls from this caller (limits.per_caller)",

@@ -104,7 +104,7 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 		fmt.Fprintf(&b, "  %s held for clock uncertainty, for at most %d ms\n", count(t.Waited, "routed call"), t.LongestHold.Milliseconds())
 	}
 	for _, because := range slices.Sorted(maps.Keys(t.Exceptions)) {
-		fmt.Fprintf(&b, "  %s routed by the exception %s\n", count(t.Exceptions[because], "call"), because)
+		fmt.Fprintf(&b, "  %s routed as an exception, with reason %s\n", count(t.Exceptions[because], "call"), because)
 	}
 	writeJournal(&b, &t)
 	for _, r := range t.Retries {

@@ -54,6 +54,8 @@ func (o Order) MayArm(id cutover.ID, p Purpose, foc string) error {
 func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 	again := o.Live != nil && (o.Live.Phase == Flipped || o.Live.Phase == RolledBack)
 	switch {
+	case o.Live.flips() && o.Live.Phase == Cancelling:
+		return fmt.Sprintf("cutover %s is being canceled; try again when that has finished", o.Live.Cutover)
 	case o.Live.flips():
 		return fmt.Sprintf("cutover %s is already %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
 	case again && o.Live.Cutover != id:

@@ -38,7 +38,7 @@ func TestConsoleSwitchesWithoutRedis(t *testing.T) {
 	form := url.Values{"to": {"legacy"}, "for": {"1h"}, "reason": {"SpeakOps is down"}}
 	visit(http.MethodPost, "emergency", form, "Enter at least one cutover or number", `value="SpeakOps is down"`)
 	form.Set("cutovers", id)
-	visit(http.MethodPost, "emergency", form, "edge-2 applied it", "edge-3 was not reached", "Calls to c-1 go to the legacy side", `name="numbers" value="&#43;12025550001"`)
+	visit(http.MethodPost, "emergency", form, "edge-2 applied the change", "edge-3 is unreachable", "Calls to c-1 go to the legacy side", `name="numbers" value="&#43;12025550001"`)
 	s.untilCalls(1, "legacy-a", a, b)
 	visit(http.MethodGet, "edges", nil, "Emergency switch:")
 	visit(http.MethodPost, "emergency", url.Values{"numbers": {number(1)}, "end": {"true"}, "reason": {"fixed"}}, "Switch ended for 1 number")

@@ -121,7 +121,7 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 func (svc *Service) keepChain(beats []runner.Beat, s *ledger.Status) (admin.RestorePlan, error) {
 	for i := range beats {
 		if b := &beats[i]; b.Numbers > svc.o.Table.Len() && s.Now.Sub(b.At) < runner.Missing {
-			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers that are newer than the backup, but this edge has only %d; run cutoverctl numbers reapply on that edge, then run the restore there", b.Edge, b.Numbers, svc.o.Table.Len())
+			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers and this edge has only %d, so some may be newer than the backup; run cutoverctl numbers reapply on that edge, then run the restore there", b.Edge, b.Numbers, svc.o.Table.Len())
 		}
 	}
 	return admin.RestorePlan{Chain: kept, Says: "The edges still have the latest cutover state, orders and plans. These are kept, and only missing numbers will be added."}, nil

@@ -49,8 +49,8 @@ var problemTypes = []struct {
 	{is[*docstore.UnreadableError], http.StatusInternalServerError, "document_unreadable"},
 }
 
-// ledgerPrefix matches the package and step that prefix a ledger error. They mean nothing to an operator.
-var ledgerPrefix = regexp.MustCompile(`^ledger: (?:[a-z]+(?: [a-z]+)?: )?`)
+// ledgerPrefix matches the step that prefixes a ledger error. An API response does not need it.
+var ledgerPrefix = regexp.MustCompile(`^while [A-Za-z0-9 _.]+: `)
 
 func is[E error](err error) bool {
 	_, ok := errors.AsType[E](err)

@@ -22,7 +22,7 @@ func messageRow(id string, m *admin.OrderMessage, v *visit) pastRow {
 	case "taken":
 		r.Text += cmp.Or(map[string]string{"email": "emailed", "webhook": "sent by webhook"}[m.Channel], "sent")
 	case "dropped":
-		r.Text, r.Class = r.Text+"was superseded before it was sent", "soft"
+		r.Text, r.Class = r.Text+"was superseded and not sent", "soft"
 	case "failed":
 		r.Text += "could not be delivered"
 	default:
