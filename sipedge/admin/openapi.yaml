@@ -51,7 +51,7 @@ components:
           format: date-time
           type: string
         at:
-          description: When the activation request is sent to the carrier.
+          description: The scheduled time for sending the activation request to the carrier.
           format: date-time
           type: string
         carrier:
@@ -160,7 +160,7 @@ components:
             - reschedule
           type: string
         at:
-          description: The new time for move and reschedule. For reschedule the default is the FOC date.
+          description: The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date.
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -187,12 +187,12 @@ components:
           minLength: 1
           type: string
         digest:
-          description: The digest from the preview. The item fails if the cutover has changed since then.
+          description: The digest returned by the preview. The action fails for this cutover if the cutover has changed since the preview.
           maxLength: 64
           minLength: 64
           type: string
         warnings:
-          description: The warnings to accept, by name. Applies to the request action.
+          description: The finding codes of the warnings to accept. Used only when action is set to request.
           items:
             type: string
           maxItems: 64
@@ -233,7 +233,7 @@ components:
             - reschedule
           type: string
         at:
-          description: The new time for move and reschedule. For reschedule the default is the FOC date.
+          description: The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date.
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -247,7 +247,7 @@ components:
             - "null"
         select:
           $ref: "#/components/schemas/Selector"
-          description: An alternative to listing cutovers. Selects only cutovers that the action applies to.
+          description: Criteria for selecting cutovers instead of listing their IDs. Cutovers that are not eligible for the action are skipped.
       required:
         - action
       type: object
@@ -259,7 +259,7 @@ components:
             $ref: "#/components/schemas/BatchResult"
           type: array
         revision:
-          description: The ID of the revision that contains all of the routing changes.
+          description: The ID of the cutover schedule revision that contains all of the batch's routing changes.
           type: string
       required:
         - results
@@ -278,7 +278,7 @@ components:
             - armed
           type: string
         status:
-          description: The result. A value of unknown means that Redis did not confirm the change; get the cutover to check its state.
+          description: The result. A value of unknown means that Redis did not confirm the change. In that case, retrieve the cutover to check its state.
           enum:
             - ok
             - failed
@@ -435,9 +435,9 @@ components:
           type: array
         kept:
           $ref: "#/components/schemas/Stats"
-          description: Statistics on the in-memory call history, including evicted calls.
+          description: Statistics on the in-memory call history, including how many calls were evicted.
         more:
-          description: The number of additional matching calls.
+          description: How many matching calls were omitted because of the limit parameter.
           format: int64
           type: integer
         next:
@@ -458,7 +458,7 @@ components:
           format: int64
           type: integer
         at:
-          description: The Redis time of the last call in this second.
+          description: The time of the last call in this one-second interval, according to the Redis clock.
           format: date-time
           type: string
         busy:
@@ -474,7 +474,7 @@ components:
           format: int64
           type: integer
         held:
-          description: Calls that were delayed by clock uncertainty or a DNS lookup before being routed.
+          description: Calls that were delayed while the edge waited for a DNS lookup or determined whether the flip time had passed.
           format: int64
           type: integer
         one_way:
@@ -482,11 +482,11 @@ components:
           format: int64
           type: integer
         repeated:
-          description: Failed, one-way and short calls that were repeat attempts from the same caller to the same number within ten minutes.
+          description: How many of the failed, one-way and short calls were redials (same caller and number within ten minutes).
           format: int64
           type: integer
         rescued:
-          description: Calls that failed over to this side from the other side.
+          description: Calls that failed on the other side (legacy or SpeakOps) and were retried on this side.
           format: int64
           type: integer
         routing_authority:
@@ -518,14 +518,14 @@ components:
             - credentials
           type: string
         fields:
-          description: The field names in the carrier's response for an order, without their values.
+          description: The names of the fields that the carrier returned for an order. Values are not included.
           items:
             type: string
           type:
             - array
             - "null"
         private:
-          description: Details that may contain order IDs, URLs and text from the carrier. Omit them from bug reports.
+          description: Details that may contain order IDs, URLs and text from the carrier. Do not include this field in bug reports.
           type: string
         result:
           enum:
@@ -535,7 +535,7 @@ components:
             - skipped
           type: string
         summary:
-          description: A summary that contains no customer data, credentials or order IDs.
+          description: A summary of the check's result. It contains no customer data, credentials or order IDs.
           type: string
         type:
           description: The carrier API that the account uses.
@@ -603,7 +603,7 @@ components:
             - array
             - "null"
         parent:
-          description: The parent order or group that this order was split from.
+          description: The parent order or group from which this order was split.
           type: string
         problem:
           description: Why the local order is out of sync with the carrier's order.
@@ -643,25 +643,25 @@ components:
         carrier:
           type: string
         elsewhere:
-          description: Calls that the PSTN delivered elsewhere or rejected because the number is unassigned.
+          description: Test calls that never reached an edge because the PSTN routed them elsewhere or reported the number as unassigned.
           format: int64
           type: integer
         failed:
-          description: Calls that reached an edge but were not answered by the new side or had no audio.
+          description: Test calls that reached an edge but then failed because the new side did not answer or there was no audio.
           format: int64
           type: integer
         here:
-          description: Calls that reached an edge and were answered by the new side with audio.
+          description: "Successful test calls: they reached an edge, were answered by the new side, and had audio."
           format: int64
           type: integer
         last:
           description: The error from the most recent unsuccessful call.
           type: string
         uncalled:
-          description: Why the most recent call was not placed.
+          description: Why the most recent test call could not be placed.
           type: string
         uncarried:
-          description: Calls that the carrier rejected or did not respond to. These are inconclusive.
+          description: Test calls that were inconclusive because the carrier rejected them or did not respond.
           format: int64
           type: integer
         unclear:
@@ -676,7 +676,7 @@ components:
       additionalProperties: false
       properties:
         blocked:
-          description: Problems that block recovery, and how to fix them.
+          description: Problems that block recovery of the cutover schedule, and how to fix them.
           items:
             type: string
           type:
@@ -685,18 +685,18 @@ components:
         committed:
           $ref: "#/components/schemas/RevisionRef"
         empty:
-          description: True if Redis has no revision chain. For a new deployment, run cutoverctl store init --reason "initial setup".
+          description: True if Redis has no cutover schedule. For a new deployment, run cutoverctl store init --reason "initial setup".
           type: boolean
         generation:
           type: string
         now:
-          description: The current Redis time.
+          description: The current time on the Redis clock.
           format: date-time
           type: string
         pending:
           $ref: "#/components/schemas/Pending"
         recovered:
-          description: Whether recovery is complete. No changes can be committed until it is.
+          description: Whether the cutover schedule has been recovered since Redis last restarted or failed over. Changes are blocked until recovery is complete.
           type: boolean
         replicas:
           format: int64
@@ -730,7 +730,7 @@ components:
           description: A human-readable summary.
           type: string
         state:
-          description: "The state of the change. committed: every active edge has saved it, and it no longer depends on Redis. waiting: the outcome is not known yet. aborted: the previous timeline remains in effect."
+          description: "The state of the change. committed: every active edge has saved the change and can apply it without Redis. waiting: the outcome is not known yet. aborted: the previous routing schedule remains in effect."
           enum:
             - committed
             - waiting
@@ -807,7 +807,7 @@ components:
           maxLength: 93
           type: string
         pin:
-          description: Up to 64 bytes. Only a salted hash is stored.
+          description: The customer's port-out PIN, up to 64 bytes. Only a salted hash is stored.
           type: string
           writeOnly: true
         zip:
@@ -831,7 +831,7 @@ components:
           description: "The flip time as it was entered: a local time and time zone."
           type: string
         author:
-          description: The operator who last edited the plan. A different person must approve it.
+          description: The operator who last edited the plan. A different person must approve the plan.
           type: string
         count:
           description: How many numbers the cutover moves.
@@ -842,7 +842,7 @@ components:
             - c-7
           type: string
         e911_open:
-          description: The cutover is armed or flipped, and the E911 address of its numbers is not confirmed.
+          description: True if the cutover is armed or has flipped, but the E911 address of its numbers is not confirmed.
           type: boolean
         first_call:
           $ref: "#/components/schemas/FirstCall"
@@ -868,7 +868,7 @@ components:
           type: string
         pending:
           $ref: "#/components/schemas/Pending"
-          description: The pending revision that includes this cutover.
+          description: A schedule change that includes this cutover and is waiting for confirmation from the edges.
         phase:
           enum:
             - planned
@@ -902,21 +902,21 @@ components:
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
-          description: The committed revision that includes this cutover.
+          description: The current version of the fleet's cutover schedule, if it includes this cutover.
         rollback_until:
-          description: The planned end of the rollback window. The old side stays available until then.
+          description: The planned end of the rollback window. The original side (legacy or SpeakOps) stays available until then.
           format: date-time
           type: string
         routing_authority:
-          description: The side that the numbers are currently routed to.
+          description: "Where the numbers are currently routed: legacy or speakops."
           type: string
         steps:
-          description: "The committed routing timeline: which side receives calls, and starting when."
+          description: The committed routing schedule. Each step has a start time and the side (legacy or SpeakOps) that receives calls from then on.
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
         untested:
-          description: Which edges placed no test call in the last successful rehearsal, and why.
+          description: The edges that did not place a test call in the last successful rehearsal, and the reason.
           type: string
         watch:
           $ref: "#/components/schemas/Watch"
@@ -959,14 +959,14 @@ components:
           description: Pass this value in the next request to receive only changes.
           type: string
         last:
-          description: The most recent call routed to each side, excluding routing exceptions such as rescues.
+          description: The most recent call routed to each side (legacy and SpeakOps). Exceptions to normal routing, such as failovers, are excluded.
           items:
             $ref: "#/components/schemas/SideCall"
           type:
             - array
             - "null"
         notable:
-          description: Recent calls that failed, were held or were rescued, newest first.
+          description: Recent calls that failed, were delayed, or failed over between legacy and SpeakOps, newest first.
           items:
             $ref: "#/components/schemas/NotableCall"
           type: array
@@ -1029,7 +1029,7 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: The edge's identity, repeated to confirm. An edge that is declared off while still running can route calls to the wrong side.
+          description: The edge's identity, repeated as confirmation. If you declare an edge off while it is still running, it can misroute calls.
           type: string
         reason:
           maxLength: 256
@@ -1080,7 +1080,7 @@ components:
             - "null"
         contact:
           $ref: "#/components/schemas/Contact"
-          description: The customer contact for messages about the order. Without an address, no messages are sent.
+          description: The customer contact for messages about the order. Messages are sent only if an address is set.
         documents:
           description: Links to documents. A new link replaces one with the same name.
           items:
@@ -1123,7 +1123,7 @@ components:
             - edge-1
           type: string
         problem:
-          description: Why the edge was not reached, or why the emergency switch would not survive a restart of the edge.
+          description: Why the edge could not be reached, or why it would lose the emergency switch if it restarted.
           type: string
         reached:
           type: boolean
@@ -1152,7 +1152,7 @@ components:
       additionalProperties: false
       properties:
         cutovers:
-          description: Armed or flipped cutovers. All of their numbers are included.
+          description: The IDs of armed or flipped cutovers. The request applies to all of their numbers.
           items:
             type: string
           maxItems: 200
@@ -1160,12 +1160,12 @@ components:
             - array
             - "null"
         for:
-          description: How long the emergency switch lasts, up to 24h or cutover.override_max, whichever is shorter.
+          description: How long the emergency switch lasts. The maximum is 24h or cutover.override_max, whichever is shorter.
           examples:
             - 1h
           type: string
         id:
-          description: Identifies the request. Use the same ID to send one request to several edges. Generated if omitted.
+          description: The request ID. Use the same ID to send one request to several edges. Generated if omitted.
           maxLength: 64
           pattern: ^[A-Za-z0-9_-]*$
           type: string
@@ -1195,14 +1195,14 @@ components:
       additionalProperties: false
       properties:
         edges:
-          description: The responding edge, followed by its known peers.
+          description: The result for each edge. The edge that handled the request is listed first, followed by its known peers.
           items:
             $ref: "#/components/schemas/EmergencyEdge"
           type: array
         skipped:
           additionalProperties:
             type: string
-          description: Numbers that cannot be routed to that side, each with a reason code. Their routing is unchanged.
+          description: Numbers that cannot be routed to the requested side (legacy or SpeakOps), each with a reason code. Their routing is unchanged.
           type: object
         switch:
           $ref: "#/components/schemas/EmergencySwitch"
@@ -1238,7 +1238,7 @@ components:
         reason:
           type: string
         to:
-          description: The side that calls are routed to, or none to end earlier emergency switches.
+          description: Where calls are routed. A value of none ends any earlier emergency switches for these numbers.
           enum:
             - legacy
             - speakops
@@ -1261,7 +1261,7 @@ components:
       additionalProperties: false
       properties:
         cutovers:
-          description: Armed or flipped cutovers. All of their numbers are included.
+          description: The IDs of armed or flipped cutovers. The request applies to all of their numbers.
           items:
             type: string
           maxItems: 200
@@ -1269,7 +1269,7 @@ components:
             - array
             - "null"
         id:
-          description: Identifies the request. Use the same ID to send one request to several edges. Generated if omitted.
+          description: The request ID. Use the same ID to send one request to several edges. Generated if omitted.
           maxLength: 64
           pattern: ^[A-Za-z0-9_-]*$
           type: string
@@ -1357,7 +1357,7 @@ components:
             - advanced
           type: string
         to:
-          description: The new porting_state. For states that result from an FOC, exception, cancellation or flip, use the corresponding event instead.
+          description: The new porting_state. If the state results from an FOC, exception, cancellation or flip, send the corresponding event instead.
           examples:
             - submitted
           type: string
@@ -1420,7 +1420,7 @@ components:
           description: The end of the FOC window.
           type: string
         version:
-          description: "The FOC version. Default: derived from its times."
+          description: "The FOC version. Default: a value derived from the FOC's date and time."
           type: string
       required:
         - due
@@ -1524,7 +1524,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The status of a checklist item changed. A port cannot settle until e911 is done or not_needed.
+          description: The status of a checklist item changed. A port cannot settle until the e911 item is set to done or not_needed.
           enum:
             - service_changed
           type: string
@@ -1568,7 +1568,7 @@ components:
           description: "Who requested the snapback. Default: the token's name."
           type: string
         event:
-          description: A snapback was requested, which returns ported numbers to the losing provider.
+          description: A snapback was requested. A snapback returns ported numbers to the losing provider.
           enum:
             - snapback_asked
           type: string
@@ -1582,10 +1582,10 @@ components:
       additionalProperties: false
       properties:
         counts:
-          description: Whether the signal was accepted as evidence.
+          description: Whether the submission counts as evidence of the port.
           type: boolean
         met:
-          description: Whether the port is confirmed. If so, an armed cutover flips as soon as all edges can apply the change.
+          description: Whether there is enough evidence to confirm the port. If so, an armed cutover flips as soon as all edges can apply the change.
           type: boolean
         why:
           type: string
@@ -1633,7 +1633,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: The Redis time, as estimated by this edge.
+          description: The time of the call, according to this edge's estimate of the Redis clock.
           format: date-time
           type: string
         because:
@@ -1671,7 +1671,7 @@ components:
             - hold
           type: string
         otherwise:
-          description: What would change the decision.
+          description: The conditions under which the call would be routed differently.
           type: string
         outcome:
           description: The outcome, if the call is rejected.
@@ -1703,7 +1703,7 @@ components:
             $ref: "#/components/schemas/ExplainTurns"
           type: array
         until:
-          description: When a held call will be routed.
+          description: When the call will be routed, if the decision is to hold it.
           format: date-time
           type: string
       required:
@@ -1811,7 +1811,7 @@ components:
       additionalProperties: false
       properties:
         acknowledged:
-          description: Whether the edge has acknowledged the pending revision.
+          description: Whether the edge has acknowledged the pending change to the cutover schedule.
           type: boolean
         admin:
           description: The address of the edge's admin API.
@@ -1822,7 +1822,7 @@ components:
           description: Why the edge is not ready.
           type: string
         calls:
-          description: Call results for each side over the last minute.
+          description: Call results over the last minute, reported separately for legacy and SpeakOps.
           items:
             $ref: "#/components/schemas/SideCalls"
           type:
@@ -1832,7 +1832,7 @@ components:
           format: double
           type: number
         committed:
-          description: The number of the revision that the edge is using.
+          description: The revision number of the cutover schedule that the edge is using.
           format: int64
           minimum: 0
           type: integer
@@ -1858,13 +1858,13 @@ components:
           format: double
           type: number
         member:
-          description: Whether the committed revision lists the edge as a fleet member.
+          description: Whether the edge is currently a member of the fleet.
           type: boolean
         "off":
           description: Whether the edge has been declared permanently offline.
           type: boolean
         prepared:
-          description: The number of the revision that the edge has prepared, while it waits to learn whether that revision was committed or aborted.
+          description: The revision number of a saved schedule change. Set until the edge learns whether the change was committed or aborted.
           format: int64
           minimum: 0
           type: integer
@@ -1926,7 +1926,7 @@ components:
             - array
             - "null"
         because:
-          description: The cause of the current state, such as probe or calls.
+          description: What determined the gateway's current state, such as probe (a health probe) or calls (the results of real calls).
           type: string
         detail:
           type: string
@@ -2000,7 +2000,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: The Redis time of the entry.
+          description: When the entry was written, according to the Redis clock.
           format: date-time
           type: string
         cutover:
@@ -2013,7 +2013,7 @@ components:
         hash:
           type: string
         id:
-          description: "The entry ID: the generation of the Redis data, followed by a sequence number."
+          description: The entry ID, in two parts. The first part increases when Redis restarts or fails over, and the second is a sequence number.
           examples:
             - 3-17
           type: string
@@ -2191,7 +2191,7 @@ components:
           format: int64
           type: integer
         cps:
-          description: The configured calls-per-second limit, across all edges if limits are shared. Omitted if unlimited.
+          description: The configured calls-per-second limit. If limits are shared, this is the total for all edges. Omitted if unlimited.
           format: double
           type: number
         over_concurrent:
@@ -2205,7 +2205,7 @@ components:
           minimum: 0
           type: integer
         share_concurrent:
-          description: This edge's current concurrent call allowance, or 0 if there is no limit or the edge has no share of it.
+          description: How many concurrent calls this edge currently allows. The value is 0 if there is no limit or if this edge has no share of the limit.
           format: int64
           type: integer
         share_cps:
@@ -2257,7 +2257,7 @@ components:
           description: Pass this value as the after parameter to get the next page. Omitted on the last page.
           type: string
         shed:
-          description: The fraction of new calls, from 0 to 1, being rejected on the most overloaded listener or connection.
+          description: The fraction of new calls (0 to 1) that are rejected because of overload, measured on the most overloaded listener or connection.
           format: double
           type: number
         total:
@@ -2281,7 +2281,7 @@ components:
         by:
           type: string
         name:
-          description: The document's name. The link named loa is sent to the customer to sign the LOA.
+          description: The document's name. If the name is loa, the link is sent to the customer for signing.
           examples:
             - loa
           type: string
@@ -2298,7 +2298,7 @@ components:
       additionalProperties: false
       properties:
         blocking:
-          description: The number of errors and unaccepted warnings.
+          description: "How many findings block the cutover: all errors, plus any warnings that have not been accepted."
           format: int64
           type: integer
         findings:
@@ -2385,7 +2385,7 @@ components:
       additionalProperties: false
       properties:
         dry_run:
-          description: Count the lookups without making them.
+          description: Report how many lookups are needed without performing them.
           type: boolean
         numbers:
           description: E.164 numbers and ranges, such as "+12025550100 - +12025550109". The limit is 100 numbers, or 10,000 in a dry run.
@@ -2430,7 +2430,7 @@ components:
       additionalProperties: false
       properties:
         count:
-          description: The total number of lost records.
+          description: The total number of records that Redis has lost.
           format: int64
           type: integer
         next:
@@ -2457,7 +2457,7 @@ components:
         customer_assignment:
           type: string
         deleted:
-          description: True if the lost change was the deletion of this number.
+          description: True if the number was deleted and Redis lost the deletion.
           type: boolean
         legacy_destination:
           description: "The destination on the legacy side: an E.164 number or SIP URI."
@@ -2576,13 +2576,13 @@ components:
       additionalProperties: false
       properties:
         channel:
-          description: Defaults to every channel that can reach the contact.
+          description: "The delivery channel. Default: every channel that can reach the contact."
           enum:
             - email
             - webhook
           type: string
         message:
-          description: Must be the order's current message.
+          description: The message to resend. It must be the message for the order's current state.
           enum:
             - sign
             - submitted
@@ -2663,14 +2663,14 @@ components:
             $ref: "#/components/schemas/CallByTheWay"
           type: array
         network:
-          description: The domain of the STIR/SHAKEN certificate that signed the calls, or else the domain or addresses in the asserted identity. Omitted if unknown. Each edge tracks a few hundred networks and groups the rest under the name other.
+          description: The originating network, identified by the domain of its STIR/SHAKEN certificate. For unsigned calls, the domain or address range in P-Asserted-Identity is used. Omitted if unknown. Each edge tracks a few hundred networks and reports the rest as a single network named other.
           examples:
             - example.net
           type: string
         trunk:
           type: string
         way:
-          description: "How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. on_net: the call may have originated within the network of the provider that delivered it."
+          description: "How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. forwarded: the calls were forwarded from another number. native: the originating network routed the calls directly to you. on_net: the calls may have originated within your own carrier's network."
           enum:
             - old_provider
             - forwarded
@@ -2766,7 +2766,7 @@ components:
         fields:
           additionalProperties:
             type: string
-          description: The fields to set, by name. An empty value clears a field. routing_authority is required for a new number. To change it for an existing number, use a cutover.
+          description: The fields to set, by name. An empty value clears a field. A new number requires routing_authority. To change the routing_authority of an existing number, use a cutover.
           examples:
             - legacy_route: old
           type: object
@@ -2781,7 +2781,7 @@ components:
       additionalProperties: false
       properties:
         entries:
-          description: Up to 1,000 journal entries for these orders and their cutovers, oldest first.
+          description: Up to 1,000 journal entries for the number's orders and their cutovers, oldest first.
           items:
             $ref: "#/components/schemas/JournalEntry"
           type: array
@@ -2799,14 +2799,14 @@ components:
         alt_spid:
           type: string
         at:
-          description: When the source responded.
+          description: When the lookup source responded.
           format: date-time
           type: string
         carrier:
           description: The carrier that owns the serving network.
           type: string
         fields:
-          description: The record's informational fields, compared with the lookup.
+          description: A comparison of the number record's informational fields with the lookup result.
           items:
             $ref: "#/components/schemas/LookupField"
           type:
@@ -2872,7 +2872,7 @@ components:
           minimum: 0
           type: integer
         warning:
-          description: Set if the record refers to a route that does not exist or belongs to the other side.
+          description: Set if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route.
           type: string
       required:
         - public_number
@@ -3037,7 +3037,7 @@ components:
             - 198.51.100.7
           type: string
         trunk:
-          description: The entry to add under trunks in the configuration if this source is one of your carriers.
+          description: A suggested trunk definition. If this source is one of your carriers, add the definition under trunks in the configuration.
           examples:
             - "- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }"
           type: string
@@ -3069,7 +3069,7 @@ components:
       additionalProperties: false
       properties:
         draft:
-          description: The order has not been submitted and may be incomplete.
+          description: True if the order has not been submitted and may be incomplete.
           type: boolean
         from:
           description: The order in CARRIER:ORDER format, for use in an import.
@@ -3173,7 +3173,7 @@ components:
           $ref: "#/components/schemas/Next"
           description: The suggested next step. Omitted for a closed order.
         notices:
-          description: Notices about the request's side effects and the order's limitations. Included only when a single order is requested.
+          description: Notices about canceled cutovers or customer messages that cannot be sent. Included only when a single order is requested.
           items:
             $ref: "#/components/schemas/Notice"
           type:
@@ -3360,11 +3360,11 @@ components:
       additionalProperties: false
       properties:
         deadline:
-          description: The revision is aborted unless every edge acknowledges it by this time.
+          description: The time by which every edge must acknowledge the pending change. Otherwise, the change is aborted.
           format: date-time
           type: string
         differs:
-          description: The earliest time at which the revision changes routing.
+          description: The earliest time at which the pending change affects routing.
           format: date-time
           type: string
         id:
@@ -3376,11 +3376,11 @@ components:
         proposer:
           type: string
         since:
-          description: When the revision was committed.
+          description: When this version of the cutover schedule was committed.
           format: date-time
           type: string
         waiting:
-          description: Edges that have not acknowledged the revision.
+          description: Edges that have not acknowledged the pending change.
           items:
             type: string
           type:
@@ -3405,16 +3405,16 @@ components:
       additionalProperties: false
       properties:
         add_cutover:
-          description: If the document has no cutover and the order has an FOC date, plan a cutover for that time.
+          description: If the document has no cutover and the order has an FOC date, plan a cutover for the FOC date and time.
           type: boolean
         create_records:
-          description: Create any missing records for the order's numbers, routed to the legacy side.
+          description: Create a record for each number in the order that does not have one. New records are routed to the legacy side.
           type: boolean
         dry_run:
           description: Parse and lint the document without saving anything.
           type: boolean
         text:
-          description: A YAML or JSON document with an order, a cutover, or both. Its zone key sets the time zone for local times.
+          description: A YAML or JSON document with an order, a cutover, or both. The document's zone key sets the time zone for local times.
           maxLength: 4194304
           minLength: 1
           type: string
@@ -3453,7 +3453,7 @@ components:
         cutover:
           $ref: "#/components/schemas/Cutover"
         skipped:
-          description: How many numbers were skipped because they are already routed to that side.
+          description: How many numbers were skipped because they are already routed to the requested side (legacy or SpeakOps).
           format: int64
           type: integer
       required:
@@ -3470,18 +3470,18 @@ components:
           description: The operator who responded or proposed the release.
           type: string
         carrier:
-          description: Your carrier, which received the port-out request.
+          description: The carrier that currently serves the numbers and received the port-out request.
           examples:
             - telnyx
           type: string
         failed:
-          description: Why the carrier did not accept the last response.
+          description: Why the carrier did not accept your last response to the port-out request.
           type: string
         reason:
           description: The reason for the rejection.
           type: string
         reasons:
-          description: The rejection reasons that the carrier accepts. Included only when a single order is requested and the port-out has not been rejected.
+          description: Valid reasons for rejecting the port-out. Included only when a single order is requested and the port-out has not been rejected.
           items:
             type: string
           type:
@@ -3495,7 +3495,7 @@ components:
           type: string
         review:
           $ref: "#/components/schemas/PortOutReview"
-          description: The submitted data, compared with the customer record. Included only for requests reported by a carrier.
+          description: A comparison of the data in the port-out request with the customer record. Included only for requests reported by a carrier.
         says:
           description: A human-readable status and next step.
           type: string
@@ -3541,7 +3541,7 @@ components:
             - lsr
           type: string
         result:
-          description: The result of comparing name, zip, account_number or pin. A value of not_checked means that the PIN on file changed after the request arrived.
+          description: Whether the submitted value matches the customer record. Applies to name, zip, account_number and pin. A value of not_checked means that the PIN on file changed after the request arrived.
           enum:
             - match
             - mismatch
@@ -3559,7 +3559,7 @@ components:
       additionalProperties: false
       properties:
         carrier:
-          description: Your carrier, which received the port-out request.
+          description: The carrier that currently serves the numbers and received the port-out request.
           examples:
             - telnyx
           maxLength: 128
@@ -3601,7 +3601,7 @@ components:
       additionalProperties: false
       properties:
         customer_assignment:
-          description: The customer. Omitted if the numbers do not all belong to one customer, in which case no fields are compared.
+          description: The customer that owns the numbers. If they do not all belong to one customer, this is omitted and nothing is compared.
           type: string
         fields:
           items:
@@ -3739,13 +3739,13 @@ components:
             - array
             - "null"
         digest:
-          description: A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest.
+          description: A hash that identifies this exact proposal, including its numbers, documents, routing schedule and revisions. An approval is valid only for this digest.
           type: string
         earliest:
-          description: How soon the change takes effect, such as 3s after it is accepted.
+          description: "How soon the change takes effect, as text. For example: 3s after it is accepted."
           type: string
         from:
-          description: The side that the numbers are currently routed to.
+          description: "Where the numbers are currently routed: legacy or speakops."
           type: string
         hinders:
           description: Problems that currently block the action, and how to fix them.
@@ -3763,12 +3763,12 @@ components:
             type: string
           type: array
         steps:
-          description: The routing timeline after the change. Empty if the time is determined when the change is accepted.
+          description: The routing schedule after the change. Empty if the exact time will not be known until the change is accepted.
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
         to:
-          description: The side that the numbers will be routed to.
+          description: "Where the numbers will be routed: legacy or speakops."
           type: string
         warnings:
           description: Lint warnings that must be accepted to request approval.
@@ -3855,13 +3855,13 @@ components:
         cutover:
           type: string
         digest:
-          description: A hash of the numbers, documents, timeline and revisions. An approval is valid only for this digest.
+          description: A hash that identifies this exact proposal, including its numbers, documents, routing schedule and revisions. An approval is valid only for this digest.
           type: string
         earliest:
-          description: How soon the change takes effect, such as 3s after it is accepted.
+          description: "How soon the change takes effect, as text. For example: 3s after it is accepted."
           type: string
         from:
-          description: The side that the numbers are currently routed to.
+          description: "Where the numbers are currently routed: legacy or speakops."
           type: string
         hinders:
           description: Problems that currently block the action, and how to fix them.
@@ -3879,12 +3879,12 @@ components:
             type: string
           type: array
         steps:
-          description: The routing timeline after the change. Empty if the time is determined when the change is accepted.
+          description: The routing schedule after the change. Empty if the exact time will not be known until the change is accepted.
           items:
             $ref: "#/components/schemas/StepOf"
           type: array
         to:
-          description: The side that the numbers will be routed to.
+          description: "Where the numbers will be routed: legacy or speakops."
           type: string
         zone:
           description: The cutover's time zone.
@@ -3913,7 +3913,7 @@ components:
           maxLength: 64
           type: string
         forced:
-          description: Simulate a test override from a trunk with trust.test_override.
+          description: Simulate a test call that is forced to legacy or SpeakOps. Real calls can be forced only on trunks with trust.test_override.
           enum:
             - legacy
             - speakops
@@ -3930,7 +3930,7 @@ components:
           description: Simulate a PSAP callback from a trunk with trust.psap_callback.
           type: boolean
         trunk:
-          description: The inbound trunk. If omitted, the generic profile determines the SIP response code; the routing decision is not affected.
+          description: The inbound trunk. If omitted, SIP response codes come from the generic trunk profile. The routing decision is not affected.
           maxLength: 128
           type: string
       required:
@@ -4009,7 +4009,7 @@ components:
             - table_age
           type: string
         detail:
-          description: A human-readable explanation. Details that may include host names require the viewer role.
+          description: A human-readable explanation. The viewer role is required to see details that may include host names.
           type: string
       required:
         - because
@@ -4050,7 +4050,7 @@ components:
           description: "How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."
           type: string
         who:
-          description: The token name, or user@host for changes made with sipedge numbers.
+          description: "Who made the change: a token name, or user@host if the sipedge numbers command was used."
           type: string
       required:
         - at
@@ -4085,7 +4085,7 @@ components:
           maxLength: 500
           type: string
         told:
-          description: Set if you have already notified the carrier another way. Required if the carrier's API is not configured.
+          description: Set to true if you have already given the carrier your response outside of sipedge. Required if the carrier's API is not configured.
           type: boolean
       required:
         - reason
@@ -4114,7 +4114,7 @@ components:
         passed:
           type: boolean
         untested:
-          description: Which edges placed no test call, and why. A rehearsal can pass without test calls.
+          description: The edges that did not place a test call, and the reason. A rehearsal can pass without test calls.
           type: string
       required:
         - digest
@@ -4164,7 +4164,7 @@ components:
           maxLength: 500
           type: string
         told:
-          description: Set if you have already notified the carrier another way. Required if the carrier's API is not configured.
+          description: Set to true if you have already given the carrier your response outside of sipedge. Required if the carrier's API is not configured.
           type: boolean
       type: object
     Reloaded:
@@ -4173,7 +4173,7 @@ components:
         reloaded:
           type: boolean
         wait_for_restart:
-          description: Changed keys that take effect only after a restart.
+          description: Configuration keys that have changed but require a restart to take effect.
           items:
             type: string
           type:
@@ -4200,7 +4200,7 @@ components:
         fields:
           additionalProperties:
             type: string
-          description: The fields to set, in the same format as for set-number.
+          description: The fields to set, in the same format as in the set-number operation.
           type: object
         reason:
           maxLength: 256
@@ -4216,14 +4216,14 @@ components:
           format: date-time
           type: string
         committed:
-          description: The revision that was in effect.
+          description: The fleet's cutover schedule at the time of the backup.
         generation:
-          description: The generation of the Redis data that was backed up.
+          description: A counter that increases when Redis restarts or fails over, as recorded in the backup.
           format: int64
           minimum: 0
           type: integer
         journal:
-          description: The last journal entry in the backup, and its hash.
+          description: The ID and hash of the last journal entry in the backup.
           maxLength: 128
           type: string
       required:
@@ -4235,7 +4235,7 @@ components:
       additionalProperties: false
       properties:
         chain:
-          description: "What happens to the revision chain. restored: Redis has no chain. replaced: Redis has a newer chain with no cutovers. kept: the edges still have the backup's chain or a later version of it. resumed: an earlier restore of this backup was interrupted and is being resumed."
+          description: "How the restore affects the fleet's cutover schedule. restored: the schedule was lost and is loaded from the backup. replaced: the backup overwrites a newer, empty schedule. kept: the edges already have the same schedule or a later version. resumed: an interrupted restore of this backup continues."
           enum:
             - restored
             - replaced
@@ -4285,7 +4285,7 @@ components:
       additionalProperties: false
       properties:
         differ:
-          description: Skipped records whose routing_authority differs from the backup.
+          description: Skipped records whose current routing_authority differs from the value in the backup.
           items:
             $ref: "#/components/schemas/DifferentSide"
           type: array
@@ -4344,7 +4344,7 @@ components:
             - array
             - "null"
         revision:
-          description: The revision that was in effect when the backup was created.
+          description: The revision ID of the cutover schedule in the backup.
           type: string
       required:
         - revision
@@ -4387,7 +4387,7 @@ components:
       additionalProperties: false
       properties:
         rows:
-          description: Number records in the JSON Lines format of sipedge numbers export --revisions.
+          description: Number records in JSON Lines format, as written by the command sipedge numbers export --revisions.
           type: string
       required:
         - rows
@@ -4402,7 +4402,7 @@ components:
           minimum: 0
           type: integer
         since:
-          description: When the revision was committed.
+          description: When this version of the cutover schedule was committed.
           format: date-time
           type: string
       required:
@@ -4419,13 +4419,13 @@ components:
           maxLength: 256
           type: string
         due:
-          description: "The due date in each item's time zone: today, tomorrow or YYYY-MM-DD."
+          description: "Select items due on this date in their own time zone: today, tomorrow or YYYY-MM-DD."
           examples:
             - "2026-03-03"
           maxLength: 10
           type: string
         losing:
-          description: The losing provider.
+          description: Select items with this losing provider.
           maxLength: 256
           type: string
       type: object
@@ -4515,7 +4515,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: "When the signal was observed. Default: now."
+          description: "When the evidence was observed. Default: now."
           format: date-time
           type: string
         call:
@@ -4549,7 +4549,7 @@ components:
           minLength: 1
           type: string
         source:
-          description: The provider that reported the signal.
+          description: The provider that reported the evidence.
           maxLength: 128
           type: string
       required:
@@ -4560,7 +4560,7 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: Set to true to confirm that this Redis has no previous revision chain to restore.
+          description: Set to true to confirm that this is a new deployment with no earlier cutover schedule to restore.
           type: boolean
         reason:
           maxLength: 256
@@ -4602,14 +4602,14 @@ components:
       additionalProperties: false
       properties:
         calls:
-          description: Call results for each side over the last minute.
+          description: Call results over the last minute, reported separately for legacy and SpeakOps.
           items:
             $ref: "#/components/schemas/SideCalls"
           type:
             - array
             - "null"
         clock_error_seconds:
-          description: The maximum error, in either direction, of this edge's estimate of Redis time.
+          description: The maximum difference, in either direction, between the Redis clock and this edge's estimate of it.
           format: double
           type: number
         config:
@@ -4629,7 +4629,7 @@ components:
             - edge-1
           type: string
         held:
-          description: INVITEs that are being held because of clock uncertainty.
+          description: INVITEs that are delayed while the edge waits for a DNS lookup or determines whether the flip time has passed.
           format: int64
           type: integer
         in_flight:
@@ -4837,7 +4837,7 @@ components:
       additionalProperties: false
       properties:
         routing_authority:
-          description: "Force the call to this side. Default: normal routing."
+          description: "Force the call to legacy or SpeakOps. Default: normal routing."
           enum:
             - legacy
             - speakops
@@ -4912,7 +4912,7 @@ components:
             - K7QX2M
           type: string
         secret:
-          description: Returned only when the link is created. The link is /console/look/SECRET on any edge.
+          description: The secret part of the link's URL, returned only when the link is created. Open /console/look/SECRET on any edge.
           type: string
         until:
           format: date-time
@@ -4945,13 +4945,13 @@ components:
       properties:
         after:
           $ref: "#/components/schemas/WatchedCalls"
-          description: Customer calls on the new side.
+          description: Statistics for customer calls on the new side since the flip.
         because:
           description: Why the automatic rollback did not happen.
           type: string
         before:
           $ref: "#/components/schemas/WatchedCalls"
-          description: "The baseline: customer calls on the old side during the same weekday and hours of the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."
+          description: Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included.
         finding:
           description: "The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."
           enum:
@@ -4967,10 +4967,10 @@ components:
           format: date-time
           type: string
         over:
-          description: Monitoring has ended, so the finding may be out of date.
+          description: True if monitoring has ended, so the result may be out of date.
           type: boolean
         rollback:
-          description: The state of the automatic rollback. Omitted if the plan does not set rollback.auto.
+          description: "The auto-rollback state. allowed: not started. acts: running. acted: done. Omitted unless the plan sets rollback.auto."
           enum:
             - allowed
             - acts
@@ -4980,7 +4980,7 @@ components:
         says:
           type: string
         since:
-          description: When this finding was first reported.
+          description: When this monitoring result was first reported.
           format: date-time
           type: string
         tests:
@@ -4990,7 +4990,7 @@ components:
             - array
             - "null"
         unsure:
-          description: Some recent calls failed, but too few to be conclusive. While this is true, finding is never set to works.
+          description: True if some recent calls failed, but too few to be conclusive. In that case, the finding field never has the value works.
           type: boolean
         until:
           description: When monitoring ends.
@@ -5063,7 +5063,7 @@ components:
       type: object
   securitySchemes:
     token:
-      description: A token created with `sipedge token` and listed in admin.tokens. A viewer can read, an operator can also make changes, and an approver can also approve them. If no tokens are configured, read-only requests from localhost are allowed without one.
+      description: A token created with `sipedge token` and listed in admin.tokens. A viewer has read-only access, an operator can also make changes, and an approver can also approve changes. If no tokens are configured, read-only requests from localhost do not need a token.
       scheme: bearer
       type: http
 info:
@@ -5130,7 +5130,7 @@ paths:
         - health
   /v1/backup:
     get:
-      description: The file contains number records, orders, plans, approvals, the revision chain and the journal. Restore it with cutoverctl restore.
+      description: The file contains number records, orders, plans, approvals, the cutover schedule and the journal. Restore it with cutoverctl restore.
       operationId: get-backup
       responses:
         "200":
@@ -5371,12 +5371,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: The gateway that answered or was tried last.
+        - description: The gateway that answered the call, or the last gateway that was tried.
           explode: false
           in: query
           name: gateway
           schema:
-            description: The gateway that answered or was tried last.
+            description: The gateway that answered the call, or the last gateway that was tried.
             maxLength: 128
             type: string
         - explode: false
@@ -5482,12 +5482,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
       responses:
@@ -5535,7 +5535,7 @@ paths:
         - calls
   /v1/calls/live:
     get:
-      description: A call event is sent with each final response and contains a Call object. A gap event reports how many calls were skipped because the client could not keep up.
+      description: For each final response, the stream sends a call event that contains a Call object. A gap event reports how many calls were skipped because the client could not keep up.
       operationId: follow-calls
       parameters:
         - description: "The public number or caller ID: a full number starting with +, or its last digits."
@@ -5552,12 +5552,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: The gateway that answered or was tried last.
+        - description: The gateway that answered the call, or the last gateway that was tried.
           explode: false
           in: query
           name: gateway
           schema:
-            description: The gateway that answered or was tried last.
+            description: The gateway that answered the call, or the last gateway that was tried.
             maxLength: 128
             type: string
         - explode: false
@@ -5965,12 +5965,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -6086,7 +6086,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: Get the status of the revision chain
+      summary: Get the status of the fleet's cutover schedule in Redis
       tags:
         - fleet
   /v1/chain/init:
@@ -6157,19 +6157,19 @@ paths:
       security:
         - token:
             - operator
-      summary: Initialize the revision chain in a new Redis
+      summary: Initialize the cutover schedule in a new Redis deployment
       tags:
         - fleet
   /v1/customers/{customer}/account:
     get:
       operationId: get-customer-account
       parameters:
-        - description: The customer_assignment of the customer's numbers.
+        - description: The customer, as it appears in the customer_assignment field of number records.
           in: path
           name: customer
           required: true
           schema:
-            description: The customer_assignment of the customer's numbers.
+            description: The customer, as it appears in the customer_assignment field of number records.
             maxLength: 256
             minLength: 1
             type: string
@@ -6231,12 +6231,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: The customer_assignment of the customer's numbers.
+        - description: The customer, as it appears in the customer_assignment field of number records.
           in: path
           name: customer
           required: true
           schema:
-            description: The customer_assignment of the customer's numbers.
+            description: The customer, as it appears in the customer_assignment field of number records.
             maxLength: 256
             minLength: 1
             type: string
@@ -6317,12 +6317,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -6622,7 +6622,7 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/approve:
     post:
-      description: Requires the approver role. The author of the plan cannot approve it. An approval can be used once and is valid until it expires or the plan is edited. A rollback can be approved before the flip.
+      description: Requires the approver role. Authors cannot approve their own plans. An approval can be used only once. It becomes invalid when it expires or when the plan is edited. A rollback can be approved before the flip.
       operationId: approve-cutover
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -7386,12 +7386,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -7563,12 +7563,12 @@ paths:
               - flip
               - rollback
             type: string
-        - description: "The new time for a move: an RFC 3339 timestamp, or a local time and time zone."
+        - description: "The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."
           explode: false
           in: query
           name: at
           schema:
-            description: "The new time for a move: an RFC 3339 timestamp, or a local time and time zone."
+            description: "The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."
             maxLength: 100
             type: string
       responses:
@@ -7696,7 +7696,7 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/rehearse:
     post:
-      description: Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before arming can be approved.
+      description: Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before it can be approved for arming.
       operationId: rehearse-cutover
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -7864,7 +7864,7 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/signals:
     post:
-      description: Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a signal is not accepted, the response explains why.
+      description: Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a submission is not accepted, the response explains why.
       operationId: signal-cutover
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -7965,12 +7965,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8033,7 +8033,7 @@ paths:
         - fleet
   /v1/edges/{edge}/declare-off:
     post:
-      description: "An unreachable edge blocks arming, canceling and rolling back because it might still be handling calls. Use this operation to confirm that it has stopped. This cannot be undone: if the edge returns, it joins with a new identity."
+      description: "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to confirm that the edge has stopped. This cannot be undone: if the edge returns, it joins with a new identity."
       operationId: declare-off
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -8134,12 +8134,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8262,7 +8262,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Route numbers to one side immediately, without Redis
+      summary: Route numbers to legacy or SpeakOps immediately, without using Redis
       tags:
         - fleet
   /v1/emergency/end:
@@ -8347,12 +8347,12 @@ paths:
           schema:
             description: "Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."
             type: string
-        - description: Return only events whose kind starts with this prefix, such as cutover.
+        - description: Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed.
           explode: true
           in: query
           name: kind
           schema:
-            description: Return only events whose kind starts with this prefix, such as cutover.
+            description: Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed.
             items:
               type: string
             maxItems: 16
@@ -8449,12 +8449,12 @@ paths:
             description: The caller ID, used for loop detection.
             maxLength: 64
             type: string
-        - description: Simulate a test override.
+        - description: Simulate a test call that is forced to legacy or SpeakOps.
           explode: false
           in: query
           name: forced
           schema:
-            description: Simulate a test override.
+            description: Simulate a test call that is forced to legacy or SpeakOps.
             enum:
               - legacy
               - speakops
@@ -8577,12 +8577,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8641,12 +8641,12 @@ paths:
     get:
       operationId: list-journal
       parameters:
-        - description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set.
+        - description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even when more pages follow.
           explode: true
           in: query
           name: filter
           schema:
-            description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even if next is set.
+            description: Filter conditions, in the same format as for other lists. A filtered page can be short or empty even when more pages follow.
             items:
               type: string
             maxItems: 16
@@ -8781,12 +8781,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -8838,7 +8838,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: List trunk limits, this edge's share of them, and its load
+      summary: List trunk limits, with this edge's share of each limit and current load
       tags:
         - limits
   /v1/links:
@@ -8857,12 +8857,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -9180,12 +9180,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - explode: false
@@ -9316,12 +9316,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -9386,12 +9386,12 @@ paths:
     get:
       operationId: list-numbers
       parameters:
-        - description: Start after this number. Use the value of the next field from the previous page.
+        - description: Start after this number. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: Start after this number. Use the value of the next field from the previous page.
+            description: Start after this number. Use the value that the previous response returned as next.
             maxLength: 32
             type: string
         - explode: false
@@ -9606,13 +9606,13 @@ paths:
               - "+12025550143"
             maxLength: 32
             type: string
-        - description: "Where to read the record: table for this edge's in-memory copy, or store for Redis."
+        - description: Where to read the record from. Use table for this edge's in-memory copy, or store for Redis.
           explode: false
           in: query
           name: from
           schema:
             default: table
-            description: "Where to read the record: table for this edge's in-memory copy, or store for Redis."
+            description: Where to read the record from. Use table for this edge's in-memory copy, or store for Redis.
             enum:
               - table
               - store
@@ -10059,7 +10059,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Request approval for a change that set-number rejected with approval_required
+      summary: Request approval for a number record change after set-number returns approval_required
       tags:
         - numbers
   /v1/numbers/{number}/request/approve:
@@ -10157,7 +10157,7 @@ paths:
         - numbers
   /v1/numbers/{number}/test:
     post:
-      description: Places a real call from the trunk set in cutover.test_trunk through one of this edge's listeners. The call rings the number's actual destination.
+      description: Places a real call through one of this edge's listeners, using the trunk specified by cutover.test_trunk. The call rings the number's actual destination.
       operationId: test-number
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -10247,12 +10247,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -10304,7 +10304,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: "List unknown sources whose traffic is dropped: the 100 busiest, plus any that recently attempted a call"
+      summary: List the 100 busiest unknown sources of dropped traffic, plus any that recently attempted a call
       tags:
         - limits
   /v1/orders:
@@ -10323,12 +10323,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
@@ -10839,12 +10839,12 @@ paths:
             maxLength: 128
             minLength: 1
             type: string
-        - description: Defaults to the order's current message.
+        - description: "The message to preview. Default: the message for the order's current state."
           explode: false
           in: query
           name: message
           schema:
-            description: Defaults to the order's current message.
+            description: "The message to preview. Default: the message for the order's current state."
             enum:
               - sign
               - submitted
@@ -11169,7 +11169,7 @@ paths:
         - orders
   /v1/orders/{order}/release:
     post:
-      description: If the two-person rule is on, one person proposes the release and another confirms it. At least one of them must have the approver role.
+      description: If the two-person rule is on, one person proposes the release and another confirms it. At least one of the two must have the approver role.
       operationId: release-port-out
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -11799,7 +11799,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore the revision chain if it has been lost on every edge
+      summary: Restore the cutover schedule if every edge has lost it
       tags:
         - backup
   /v1/restore/documents:
@@ -12192,7 +12192,7 @@ paths:
         - status
   /v1/switches:
     post:
-      description: To arm the resulting cutover, run a batch with the request action. Nothing is saved if lint finds an error.
+      description: To arm the resulting cutover, run a batch with action set to request. Nothing is saved if lint finds an error.
       operationId: plan-switch
       parameters:
         - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
@@ -12278,12 +12278,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The value of the next field from the previous page.
+        - description: The pagination cursor. Use the value that the previous response returned as next.
           explode: false
           in: query
           name: after
           schema:
-            description: The value of the next field from the previous page.
+            description: The pagination cursor. Use the value that the previous response returned as next.
             maxLength: 1024
             type: string
         - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."

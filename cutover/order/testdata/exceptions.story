@@ -13,7 +13,7 @@ exception_raised {"exception":{"kind":"conflict","reason":"disputed","side":"los
 	porting_state=armed foc=v1 open=jeopardy open=conflict c-1=cancelling
 	page order.conflict: order o-1: conflict: disputed
 arm_started {"cutover":"c-1","revision":"r2","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: cutover c-1 is already cancelling; move or cancel it
+	refused: cannot arm order o-1: cutover c-1 is being canceled; try again when that has finished
 cancel_failed {"reason":"edge e2 is missing"} ->
 	porting_state=armed foc=v1 open=jeopardy open=conflict c-1=cancelling
 	page cutover.cancel_failed: cutover c-1 could not be canceled and will still flip: edge e2 is missing
