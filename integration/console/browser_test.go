@@ -63,6 +63,7 @@ var demos atomic.Int32
 // seconds. Its window opens an hour before the flip.
 func startDemo(t *testing.T, edges int, ahead time.Duration, more ...string) *demo {
 	t.Helper()
+	lab.Need(t, "chromium")
 	env, _, err := lab.Build() // lab.Main removes what it builds
 	if err != nil {
 		t.Fatal(err)

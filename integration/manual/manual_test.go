@@ -31,6 +31,7 @@ func TestPages(t *testing.T) {
 			t.Errorf("scripts has an entry for %s, which has no commands", name)
 		}
 	}
+	lab.Need(t, "unshare", "ip", "bash", "redis-server", "sipp", "curl")
 	binaries, done, err := lab.Build()
 	if err != nil {
 		t.Fatal(err)
