@@ -100,7 +100,7 @@ func (p *Plan) checkMode(r report) {
 		}
 	case Immediate:
 		if !p.Purpose.Switches() {
-			r.add("mode", "mode immediate is only allowed with cutoverctl switch", "use scheduled, manual or on_evidence")
+			r.add("mode", "mode immediate is only allowed for a switch, not for a port", "use scheduled, manual or on_evidence")
 		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {

@@ -82,7 +82,7 @@ func TestWhatEachCarrierAccepts(t *testing.T) {
 			}
 		}
 	}
-	if help := Help(); !strings.Contains(help, "not_authorized    the customer did not authorize the port (not for bandwidth)") {
+	if help := Help(); !strings.Contains(help, "not_authorized    the customer did not authorize the port (not accepted by bandwidth)") {
 		t.Errorf("%s", help)
 	}
 }

@@ -75,7 +75,7 @@ activation_seen ->
 cancel_asked {"by":"anna","reason":"the customer left"} ->
 	refused: cannot cancel order o-1: porting_state ported -> cancel_pending: a port cannot be canceled after activation; reversing it requires a snapback (snapback_pending)
 advanced {"to":"settled"} ->
-	refused: cannot advance order o-1: settled is set automatically by cutover c-1, which is still flipped
+	refused: cannot advance order o-1: the settled state is set automatically by cutover c-1, which is still flipped
 cutover_settled ->
 	porting_state=settled foc=v1
 	write ported -> settled
