@@ -4,12 +4,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 	"github.com/speakops/sipedge/routing/feed"
@@ -35,11 +39,17 @@ func TestKilledImportGoesOn(t *testing.T) {
 	if err := os.WriteFile(file, []byte(text.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"numbers", "import", file, "--prefix", "lab", "--redis", l.Redis.Addr()}
+	// The import stalls after a part is written, so it cannot finish before the test interrupts it.
+	var stall atomic.Bool
+	relay, disconnect := stallingRelay(t, l.Redis.Addr(), func() bool { return stall.Load() && rdb.DBSize(ctx).Val() > 3000 })
+	args := []string{"numbers", "import", file, "--prefix", "lab", "--redis", relay}
 
+	stall.Store(true)
 	killed := l.Begin(args...)
 	lab.Until(t, patience, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || killed.Ended() })
 	killed.Kill()
+	disconnect()
+	stall.Store(false)
 	if have := rdb.DBSize(ctx).Val() - 4*feed.Partitions; have >= rows || have < 1000 {
 		t.Fatalf("%d of %d rows were written before the kill: nothing was interrupted", have, rows)
 	}
@@ -96,10 +106,49 @@ func TestKilledImportGoesOn(t *testing.T) {
 	if err := rdb.FlushAll(ctx).Err(); err != nil {
 		t.Fatal(err)
 	}
+	stall.Store(true)
 	stopped := l.Begin(args...)
 	lab.Until(t, patience, "a part to be written", func() bool { return rdb.DBSize(ctx).Val() > 3000 || stopped.Ended() })
 	stopped.Signal(syscall.SIGINT)
+	stall.Store(false)
 	if code, ended := stopped.Wait(patience); !ended || code == 0 || !strings.Contains(stopped.Text(), "run the same command again to resume") {
 		t.Errorf("ended %v, exit code %d\n%s", ended, code, stopped.Text())
 	}
+}
+
+// stallingRelay forwards TCP connections to addr, and holds back what clients send while stalled
+// returns true. disconnect discards what the existing clients have left to send.
+func stallingRelay(t *testing.T, addr string, stalled func() bool) (relay string, disconnect func()) {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { listener.Close() })
+	var disconnects atomic.Int64
+	forward := func(client net.Conn, epoch int64) {
+		defer client.Close()
+		server, err := net.Dial("tcp", addr)
+		if err != nil {
+			return
+		}
+		defer server.Close()
+		go io.Copy(client, server)
+		for buf := make([]byte, 32<<10); ; {
+			n, err := client.Read(buf)
+			for stalled() && disconnects.Load() == epoch {
+				time.Sleep(10 * time.Millisecond)
+			}
+			if err != nil || disconnects.Load() != epoch {
+				return
+			}
+			server.Write(buf[:n])
+		}
+	}
+	go func() {
+		for client, err := listener.Accept(); err == nil; client, err = listener.Accept() {
+			go forward(client, disconnects.Load())
+		}
+	}()
+	return listener.Addr().String(), func() { disconnects.Add(1) }
 }
