@@ -175,7 +175,7 @@ func (a *alerts) turnedAway(t *trunk, o profile.Outcome, because routing.Because
 // outbound calls.
 func (a *alerts) strangeInvite(f transport.Flow) {
 	a.meter.strange.Add(1)
-	a.flood("gateway-invite", "INVITE from a gateway refused with 403; to accept its calls, add a trunk with this source",
+	a.flood("gateway-invite", "INVITE from a gateway refused with 403; to accept calls from this gateway, add a trunk with its address as a source",
 		slog.String(observe.KeySource, f.Peer.String()))
 }
 

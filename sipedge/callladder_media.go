@@ -39,7 +39,7 @@ func appendHeard(b []byte, h *records.Heard) []byte {
 		b = strconv.AppendFloat(append(b, ", MOS "...), h.MOS, 'f', 1, 64)
 	}
 	if h.Missed {
-		b = append(b, ", one-way audio (silent while the other side was sending)"...)
+		b = append(b, ", one-way audio (this party was silent while the other was sending)"...)
 	}
 	return b
 }

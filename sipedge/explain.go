@@ -71,16 +71,16 @@ func (i *inquiry) onTrunk(q admin.Question) error {
 		for _, t := range i.w.trunks {
 			known = append(known, string(t.id))
 		}
-		return admin.NewProblem(http.StatusUnprocessableEntity, "unknown_trunk", "unknown trunk %.80q; this edge has %s", q.Trunk, strings.Join(known, ", "))
+		return admin.NewProblem(http.StatusUnprocessableEntity, "unknown_trunk", "unknown trunk %.80q; the trunks on this edge are: %s", q.Trunk, strings.Join(known, ", "))
 	}
 	i.out.Trunk = q.Trunk
 	i.say("trunk", "%s, profile %s", q.Trunk, i.trunk.Profile.Name)
 	if q.Forced != "" && !i.trunk.override {
-		i.say("trust", "this trunk does not have trust.test_override, so the override is ignored")
+		i.say("trust", "this trunk does not have trust.test_override, so the request to force a side is ignored")
 		i.call.Forced = routing.AuthorityNone
 	}
 	if q.PSAP && !i.trunk.psap {
-		i.say("trust", "this trunk does not have trust.psap_callback, so the call is routed normally")
+		i.say("trust", "this trunk does not have trust.psap_callback, so the call is not treated as a PSAP callback")
 		i.call.PSAP = false
 	}
 	return nil

@@ -41,7 +41,7 @@ func (p *dialogRequest) fromTrunk() *trunk {
 
 // Why a request in a dialog finds none.
 var (
-	lost   = []byte("no Route header has a token from this edge; either the peer ignores Record-Route or the call did not pass through this edge")
+	lost   = []byte("the request has no Route header with a token from this edge; either the peer ignores Record-Route or the call did not pass through this edge")
 	sealed = []byte("the Route header's token belongs to another dialog or was issued with a key that is not in edge.token_keys")
 )
 

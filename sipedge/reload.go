@@ -55,7 +55,7 @@ func (e *Edge) sameMedia(a, b *configs.Edge) error {
 	case e.relay == nil && b.HasMedia() && b.Media.Address.IsValid():
 		return errors.New("enabling media anchoring requires a restart (the edge drains calls first)")
 	case e.relay != nil && x != y:
-		return errors.New("changing the address, ports, inactivity or realtime setting under media requires a restart (the edge drains calls first)")
+		return errors.New("changing a media setting other than on_inactivity or drain_timeout requires a restart (the edge drains calls first)")
 	case e.relay != nil && !slices.EqualFunc(a.SIP.Listen, b.SIP.Listen, func(x, y configs.Listener) bool { return x.MediaAddress == y.MediaAddress }):
 		return errors.New("changing a listener's media_address requires a restart (the edge drains calls first)")
 	}

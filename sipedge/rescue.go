@@ -22,7 +22,7 @@ var rescueResults = []string{rescueTaken, rescueOverRate, rescueNotAsked, rescue
 var rescueWhy = map[string]string{
 	rescueOverRate: "the original route's rescue.cps limit was reached",
 	rescueNotAsked: "some gateways on the original route could not be tried",
-	rescueNobody:   "the route has no gateway with a resolved address, or all test lines are busy",
+	rescueNobody:   "the failover route has no gateway with a resolved address, or all test lines are busy",
 	rescueNoMedia:  "the media cannot be anchored",
 }
 

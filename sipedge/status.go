@@ -94,15 +94,15 @@ func (st *status) Health() (r admin.Report) {
 	top := st.edge.topology.Load()
 	if age := st.tableAge(); age > staleAfter && age < 365*24*time.Hour {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: "table_age",
-			Detail: "the number table has not been synced with Redis for " + age.Round(time.Second).String() + ". Known numbers are still routed. " +
-				"Once the table is older than " + top.routing.MaxAge.String() + ", calls to unknown numbers are refused so that the carrier tries another edge"})
+			Detail: "the number table has not been synced with Redis for " + age.Round(time.Second).String() + ". Numbers in the table are still routed. " +
+				"Once the table is older than " + top.routing.MaxAge.String() + ", calls to other numbers are refused so that the carrier tries another edge"})
 	}
 	if at := st.edge.lastNoPorts.Load(); at != 0 && time.Duration(int64(st.edge.now())-at) < time.Minute {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: string(becauseMediaPorts), Detail: media.ErrNoPorts.Error()})
 	}
 	if off := st.edge.clock.Now().Width() / 2; off > top.config.Clock.MaxError {
 		r.Degraded = append(r.Degraded, admin.Reason{Because: string(routing.ClockTooWide),
-			Detail: "the clock error relative to Redis is " + off.Round(time.Millisecond).String() + "; this edge refuses calls to numbers that are about to flip, and cutovers cannot be changed"})
+			Detail: "the clock uncertainty relative to Redis is " + off.Round(time.Millisecond).String() + "; this edge refuses calls to numbers that are about to flip, and cutovers cannot be changed"})
 	}
 	for id, health := range st.Routes() {
 		if health.Alive == 0 {

@@ -26,7 +26,7 @@ const (
 
 var (
 	errNoSuite   = errors.New("SDP has no usable SDES key; the edge supports AES-CM and AES-GCM suites and cannot convert DTLS-SRTP")
-	errPlainRTP  = errors.New("SDP has plain RTP, but the gateway has egress.srtp: required")
+	errPlainRTP  = errors.New("SDP has plain RTP, but the gateway's egress.srtp is set to \"required\"")
 	errEncrypted = errors.New("SDP has SRTP where plain RTP is expected; see the gateway's egress.srtp")
 )
 

@@ -263,7 +263,7 @@ func (r *Relay) restoreStream(k *keptBytes, keys *bytes.Reader, sides *[2]Side, 
 // rebind takes a certain pair again.
 func (st *stream) rebind(end quality.End, addr netip.Addr, even uint16) error {
 	if !addr.IsValid() || !st.relay.pool.claim(even) {
-		return errors.New("media: cannot reopen the call's port after the restart; it is in use or outside media.ports")
+		return errors.New("media: cannot reopen the call's RTP port after the restart; the port is in use or outside media.ports")
 	}
 	if err := st.bind(end, addr, even); err != nil {
 		st.relay.pool.give(even)

@@ -65,7 +65,7 @@ func (m *Message) requestURI() {
 		m.fail(400, "the Request-URI is malformed")
 	case m.Target.Headers != nil:
 		// RFC 3261 19.1.1: no header component in a Request-URI (RFC 4475 3.1.2.11).
-		m.fail(400, "the Request-URI carries header fields")
+		m.fail(400, "the Request-URI contains header fields")
 	}
 }
 

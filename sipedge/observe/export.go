@@ -179,7 +179,7 @@ func (r *registrar) gauges(m *Metrics) {
 		from       *Gauge
 	}{
 		{nameInFlight, "INVITEs without a final response.", &m.InFlight},
-		{nameHeld, "INVITEs held for clock uncertainty or a number lookup.", &m.Held},
+		{nameHeld, "INVITEs delayed by clock uncertainty or a number lookup.", &m.Held},
 		{nameDialogs, "Active calls.", &m.Dialogs},
 	} {
 		r.gauge(g.name, g.help, func(o metric.Int64Observer) { o.Observe(g.from.Value()) })
@@ -191,10 +191,10 @@ func (r *registrar) sources(from Sources) {
 		r.labelled(nameDrops, "Messages dropped before they were handled, by reason.", KeyReason, from.Drops)
 	}
 	if from.RecordsLost != nil {
-		r.labelled(nameRecordsLost, "Records dropped because they could not be written, by log.", labelLog, from.RecordsLost)
+		r.labelled(nameRecordsLost, "Log records dropped because they could not be written, by log name.", labelLog, from.RecordsLost)
 	}
 	if from.RecordsDown != nil {
-		r.gauge(nameRecordsDown, "1 while records cannot be written, by log.", func(o metric.Int64Observer) {
+		r.gauge(nameRecordsDown, "1 while log records cannot be written, by log name.", func(o metric.Int64Observer) {
 			from.RecordsDown(func(log string, down bool) {
 				o.Observe(oneIf(down), metric.WithAttributes(attribute.String(labelLog, log)))
 			})
@@ -216,12 +216,12 @@ func (r *registrar) sources(from Sources) {
 		})
 	}
 	if from.Misrouted != nil {
-		r.counter(nameMisrouted, "INVITEs sent to a legacy gateway instead of a SpeakOps gateway, or the reverse. Should always be 0.", func(o metric.Int64Observer) {
+		r.counter(nameMisrouted, "INVITEs sent to a gateway on the wrong side (legacy or SpeakOps). Should always be 0.", func(o metric.Int64Observer) {
 			o.Observe(int64(from.Misrouted()))
 		})
 	}
 	if from.TestCalls != nil {
-		r.labelled(nameTestCalls, "Test calls placed by the fleet that reached this edge through a carrier, by result. The other call metrics also count these calls.", labelResult, from.TestCalls)
+		r.labelled(nameTestCalls, "The fleet's own test calls that reached this edge through a carrier, by result. The other call metrics also count these calls.", labelResult, from.TestCalls)
 	}
 	if from.CertExpiry != nil {
 		_, err := r.meter.Float64ObservableGauge(nameCertExpiry, metric.WithDescription("Time until a listener's certificate expires."), metric.WithUnit("s"),

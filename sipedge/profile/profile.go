@@ -167,7 +167,7 @@ func checkAnswer(s Spec, o Outcome) (faults []Fault) {
 			"use a code that is not in retries_on")
 	}
 	if a.RetryAfter != 0 && !o.wholeEdge() {
-		add(".retry_after", "Retry-After can make a peer stop sending all calls to this edge", "remove retry_after; it is allowed only for the overload and draining outcomes")
+		add(".retry_after", "Retry-After can make a peer stop sending all calls to this edge", "remove retry_after; it is allowed only for the \"overload\" and \"draining\" outcomes")
 	}
 	if a.RetryAfter < 0 || a.RetryAfter > time.Hour || a.RetryAfter%time.Second != 0 {
 		add(".retry_after", fmt.Sprintf("%s must be a whole number of seconds and at most one hour", a.RetryAfter), "use whole seconds, such as 5s")

@@ -100,7 +100,7 @@ func (r *Report) Listening(w Want) (wrong []string) {
 		say("one-way audio: no audio was received from %s, although its SDP indicates that it sends audio", m.Theirs)
 	}
 	if s.RTCP && s.Far == nil && m.takes && s.Packets >= 2*enough {
-		say("one-way audio: RTCP reports from the remote side show that it receives no audio")
+		say("one-way audio: the remote party's RTCP reports show that it is receiving no audio")
 	}
 	if s.Unsent > 0 {
 		say("%d packets could not be sent: this host or its firewall blocked them", s.Unsent)

@@ -159,7 +159,7 @@ func TestVerdicts(t *testing.T) {
 		"did not report its routing decision": func(r *Report) { r.Decision = nil },
 		"post-dial delay":                     func(r *Report) { r.PostDialDelay = Milliseconds(3 * time.Second) },
 		"no audio was received":               func(r *Report) { r.Media.Heard = Heard{} },
-		"it receives no audio":                func(r *Report) { r.Media.Sent.Far = nil },
+		"receiving no audio":                  func(r *Report) { r.Media.Sent.Far = nil },
 		"could not be decrypted":              func(r *Report) { r.Media.Heard.Sealed = 3 },
 		"inbound packet loss was 5.0%":        func(r *Report) { r.Media.Heard.Loss = 0.05 },
 		"outbound packet loss":                func(r *Report) { r.Media.Sent.Far.Loss = 0.05 },

@@ -47,7 +47,8 @@ const (
 const Names = "milliwatt, silence, echo, readback, meter, announce-CODE, ring, busy, reject-CODE; behind a name, or alone, .answer-after-SECONDS and .hangup-after-SECONDS"
 
 // validNames is the list in error messages. The value of Names is part of the Go API.
-const validNames = "milliwatt, silence, echo, readback, meter, announce-CODE, ring, busy and reject-CODE; .answer-after-SECONDS and .hangup-after-SECONDS can follow a name or be used alone"
+const validNames = "milliwatt, silence, echo, readback, meter, announce-CODE, ring, busy and reject-CODE. " +
+	"The options .answer-after-SECONDS and .hangup-after-SECONDS can follow a name or be used alone"
 
 var contents = map[string]Line{
 	"milliwatt": {Content: Milliwatt}, "silence": {Content: Silence}, "echo": {Content: Echo}, "readback": {Content: Readback}, "meter": {Content: Meter},
@@ -68,10 +69,10 @@ func Parse(name string) (l Line, err error) {
 		}
 	}
 	if l.HangUpAfter > 0 && (l.Code != 0 || l.Rings) {
-		return Line{}, fmt.Errorf("%q never answers, so it cannot use hangup-after", name)
+		return Line{}, fmt.Errorf("test line %q never answers, so it cannot use the hangup-after option", name)
 	}
 	if l.Rings && l.AnswerAfter > 0 {
-		return Line{}, fmt.Errorf("%q rings indefinitely, so it cannot use answer-after", name)
+		return Line{}, fmt.Errorf("test line %q rings indefinitely, so it cannot use the answer-after option", name)
 	}
 	return l, nil
 }

@@ -40,7 +40,7 @@ func bindError(l Listener, err error) error {
 	case errors.Is(err, syscall.EADDRINUSE):
 		why = "the port is in use; stop the program that is using it, or choose another port"
 	case errors.Is(err, syscall.EACCES):
-		why = "not permitted; ports below 1024 need CAP_NET_BIND_SERVICE"
+		why = "permission denied; ports below 1024 need CAP_NET_BIND_SERVICE"
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
 		why = "this host does not have that address; use one of its addresses or 0.0.0.0"
 	}

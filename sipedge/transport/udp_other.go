@@ -29,7 +29,7 @@ func (*kernelSocket) drops() uint32                                 { return 0 }
 func (*kernelSocket) close()                                        {}
 
 func sharePort(syscall.RawConn) error {
-	return errors.New("multiple sockets on one port require Linux; set sockets to 1")
+	return errors.New("multiple sockets on one port require Linux; set the \"sockets\" key to 1")
 }
 
 // inlet is what Linux has; elsewhere package net reads.

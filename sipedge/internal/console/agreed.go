@@ -45,9 +45,12 @@ func agreements(n *night, b *brief.Brief, clk clock) (all []agreement) {
 			}
 		}
 		if done {
-			x.Since = map[string]string{"arm": "Used to arm the cutover. Arming it again requires a new approval.", "rollback": "Used for the rollback. Another rollback requires a new approval."}[a.Action]
+			x.Since = map[string]string{
+				"arm":      "This approval was used to arm the cutover. Arming the cutover again requires a new approval.",
+				"rollback": "This approval was used for the rollback. Another rollback requires a new approval.",
+			}[a.Action]
 			if a.Action == "arm" && brief.OnSchedule(c.Phase) {
-				x.Since = "Used to arm this flip."
+				x.Since = "This approval was used to arm the cutover."
 			}
 		}
 		all = append(all, x)

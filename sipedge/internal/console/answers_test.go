@@ -47,7 +47,7 @@ func TestWhoHasAgreedAndToWhat(t *testing.T) {
 	}
 	want := []string{
 		"bo 10:01 AM CST a rollback of 10 numbers to north|",
-		"bo 10:00 AM CST moving 10 numbers from north to SpeakOps at 10:02 AM CST|Used to arm this flip.",
+		"bo 10:00 AM CST moving 10 numbers from north to SpeakOps at 10:02 AM CST|This approval was used to arm the cutover.",
 		"cy 9:01 AM CST an earlier version of this plan|No longer valid: numbers, steps or commitment were edited since.",
 	}
 	if strings.Join(got, "\n") != strings.Join(want, "\n") {

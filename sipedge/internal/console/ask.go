@@ -47,7 +47,8 @@ type fact struct{ Name, Text, Class string }
 
 // deedWords are the words of each action.
 var deedWords = map[string]struct{ title, lead, button, class string }{
-	"rehearse":    {"Rehearse", "Checks how every edge would route each number around the flip, and places test calls. It changes nothing and takes up to 20 seconds.", "Rehearse", "main"},
+	"rehearse": {"Rehearse", "A rehearsal checks each number's routing before and after the flip on every edge and places test calls. It changes nothing and takes up to 20 seconds.",
+		"Rehearse", "main"},
 	"acknowledge": {"Accept warnings", "Your name and reason are recorded in the journal.", "Accept warnings", "main"},
 	"approve":     {"Approve", "Your approval applies to exactly this plan. Editing the plan voids the approval.", "Approve", "main"},
 	"arm":         {"Arm", "An armed cutover flips automatically, even if Redis is down. You can cancel it until it flips.", "Arm %s", "main"},

@@ -20,14 +20,14 @@ const batchWithin = 15 * time.Minute
 type batchText struct{ title, lead, button, class, busy string }
 
 var batchTexts = map[string]batchText{
-	"request":          {"Request approval", "Each cutover is checked and rehearsed on every edge. A second person's approval then arms it.", "Request approval of %s", "main", "Rehearsing…"},
+	"request":          {"Request approval", "Each cutover is checked and rehearsed on every edge. It is armed when a second person approves it.", "Request approval of %s", "main", "Rehearsing…"},
 	"approve":          {"Approve", "Your approval applies to exactly these plans. Editing a plan voids its approval.", "Approve %s", "main", "Approving…"},
 	"approve_rollback": {"Approve rollback", "Once you approve, another operator can roll back immediately.", "Approve rollback of %s", "main", "Approving…"},
 	"arm":              {"Arm", "An armed cutover flips automatically, even if Redis is down.", "Arm %s", "main", "Arming…"},
-	"hold":             {"Hold", "A held cutover does not flip until it is resumed or the carrier activates the port. It keeps its approval.", "Hold %s", "danger", "Holding…"},
+	"hold":             {"Hold", "A cutover on hold does not flip until it is resumed or the carrier activates the port. Its approval remains valid.", "Hold %s", "danger", "Holding…"},
 	"resume":           {"Resume", "Each cutover flips at its scheduled time, or within seconds if that time has passed.", "Resume %s", "main", "Resuming…"},
 	"reschedule":       {"Reschedule", "Rescheduling cancels an armed cutover. Arming it again requires a new approval.", "Reschedule %s", "main", "Rescheduling…"},
-	"rollback":         {"Roll back", "New calls return to the old side within seconds. Calls in progress are not affected.", "Roll back %s", "danger", "Rolling back…"},
+	"rollback":         {"Roll back", "Within seconds, new calls are routed as they were before the flip. Calls in progress are not affected.", "Roll back %s", "danger", "Rolling back…"},
 }
 
 func batchPath(action string) string { return Prefix + "batch/" + action }
@@ -168,7 +168,7 @@ func (p *batchPage) preview(v *visit, text batchText) (err error) {
 	case arms && p.Action == "request":
 		p.Title, p.Lead, text.button = "Arm", "Each cutover is checked, rehearsed on every edge, and armed.", "Arm %s"
 	case arms:
-		p.Lead, text.button = "Your approval arms exactly these plans. They then flip automatically.", "Approve and arm %s"
+		p.Lead, text.button = "Approving arms these cutovers exactly as shown. They then flip automatically.", "Approve and arm %s"
 	case p.Action == "rollback" && p.Blocked != nil && v.may(admin.Approver):
 		p.ApproveRollback = batchPath("approve_rollback") + "?" + url.Values{"cutover": p.Cutovers, "back": {p.Back}}.Encode()
 	}

@@ -221,7 +221,7 @@ func lateRows(networks []admin.Network, from time.Time, clk clock) (rows []lateR
 // nobodyLate says what it rests on that no network is named that calls the old way.
 func nobodyLate(networks []admin.Network, old side) string {
 	if len(networks) == 0 {
-		return "It is not yet known whether any network still routes calls through " + old.Name + ". Calls on trunks with trust.test_override are not counted."
+		return "There is not enough data yet to show whether any network still routes calls through " + old.Name + ". Calls on trunks with trust.test_override are not counted."
 	}
 	return "No network routes calls through " + old.Name + " anymore."
 }
@@ -273,7 +273,7 @@ func deedOf(verb string, c *admin.Cutover, sides [2]side, clk clock) (deed, bool
 	immediately := "Moves " + numbers + " to " + sides[1].Name + " on every edge within seconds."
 	switch verb {
 	case "request":
-		batch("Request approval", "main", "Checks and rehearses the plan. A second person's approval then arms it.")
+		batch("Request approval", "main", "Checks and rehearses the plan. The cutover is armed when a second person approves it.")
 	case "hold":
 		batch("Hold", "", "Postpones the flip and keeps the approval.")
 	case "resume":
@@ -286,11 +286,11 @@ func deedOf(verb string, c *admin.Cutover, sides [2]side, clk clock) (deed, bool
 		d.Label, d.Post, d.Says = "Rehearse", true, "Checks routing on every edge and places test calls. Changes nothing."
 	case "approve_rollback":
 		d.Label, d.Href = "Approve rollback", cutoverPath(c.Cutover)+"/approve?action=rollback"
-		d.Says = "Lets one operator roll back immediately if needed."
+		d.Says = "Approves a rollback in advance, so that one operator can roll back immediately if needed."
 	case "approve":
 		d.Label, d.Class, d.Says = "Review and approve", "main", "An approver other than "+c.Author+" must approve this plan."
 		if brief.AwaitsApproval(c) {
-			d.Says += " The approval also arms it."
+			d.Says += " Approving also arms the cutover."
 		}
 	case "arm":
 		d.Label, d.Class, d.Says = "Arm", "main", "Schedules the flip to "+sides[1].Name+"."
@@ -304,11 +304,11 @@ func deedOf(verb string, c *admin.Cutover, sides [2]side, clk clock) (deed, bool
 			d.Not = "Available when the window opens at " + clk.at(c.Open) + "."
 		}
 	case "move":
-		if d.Label, d.Says = "Move", "Picks another time between "+clk.at(c.Open)+" and "+clk.at(c.Close)+"."; clk.now.After(c.Open) {
-			d.Says = "Picks another time before " + clk.at(c.Close) + "."
+		if d.Label, d.Says = "Move", "Moves the flip to another time between "+clk.at(c.Open)+" and "+clk.at(c.Close)+"."; clk.now.After(c.Open) {
+			d.Says = "Moves the flip to another time before " + clk.at(c.Close) + "."
 		}
 	case "cancel":
-		d.Label, d.Says = "Cancel", "Leaves "+numbers+" with "+sides[0].Name+". You can arm it again later."
+		d.Label, d.Says = "Cancel", "Leaves "+numbers+" with "+sides[0].Name+". You can arm the cutover again later."
 	case "rollback":
 		d.Label, d.Class, d.Says = "Roll back", "back", "Returns "+numbers+" to "+sides[0].Name+" on every edge within seconds."
 		if c.Return != nil {
@@ -326,7 +326,7 @@ func wayBack(n *night, old side) string {
 	}
 	for _, a := range n.Cutover.Approvals {
 		if a.Action == "rollback" && a.Void == "" {
-			return text + " Approved by " + a.By + "."
+			return text + " A rollback has been approved by " + a.By + "."
 		}
 	}
 	if allows(&n.Cutover, "approve_rollback") {

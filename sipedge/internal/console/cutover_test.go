@@ -193,7 +193,7 @@ func TestBesideRollBackStandsWhetherItWouldWork(t *testing.T) {
 		t.Error(got)
 	}
 	n.Cutover.Approvals = []admin.Approval{{Action: "arm", By: "cat"}, {Action: "rollback", By: "bo"}}
-	if got := says(); !strings.HasSuffix(got, " North is responding. Approved by bo.") {
+	if got := says(); !strings.HasSuffix(got, " North is responding. A rollback has been approved by bo.") {
 		t.Error(got)
 	}
 	n.Edges[0].Calls = []admin.SideCalls{{Side: "legacy", Dark: "its calls fail"}}

@@ -57,7 +57,7 @@ func emergencyForm(cutovers string) form {
 		{Name: "numbers", Label: "Numbers", Type: "text", Hint: "Phone numbers or ranges, separated by commas."},
 		choice("to", "Send calls to", "legacy", option{"legacy", "The legacy side"}, option{"speakops", "SpeakOps"}),
 		choice("for", "Duration", "1h", option{"15m", "15 minutes"}, option{"1h", "1 hour"}, option{"4h", "4 hours"}, option{"24h", "24 hours"}),
-		required("reason", "Reason", "On-call is paged with this text."),
+		required("reason", "Reason", "This text is included in the alert to the on-call engineer."),
 	}}
 }
 

@@ -26,7 +26,7 @@ var findingAdvice = map[string]string{
 	"billing_number_in_partial":  "Enter a new BTN, or remove the BTN from the order.",
 	"billing_number_left_behind": "If the BTN is a working number, add it to the order.",
 	"siblings_left_behind":       "Add the missing numbers to the order, or change the order to a partial port.",
-	"no_rollback_plan":           "Agree with the approver on when to roll back and who decides. Enter that as your reason when you accept this warning.",
+	"no_rollback_plan":           "Work out with the approver when to roll back and who makes that decision. Enter this plan as your reason when you accept this warning.",
 }
 
 // newFindingRow formats a finding. If order is not empty, a link to its form replaces the advice

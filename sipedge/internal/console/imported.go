@@ -26,7 +26,8 @@ type importPage struct {
 func importFields() []field {
 	return []field{
 		required("carrier", "Carrier", "The carrier's name in carriers.accounts, such as telnyx."), required("number", "Carrier's order ID", ""),
-		{Name: "order", Label: "Order ID", Type: "text", Hint: "Defaults to the carrier's name and order ID."}, optional("customer", "Customer", ""), optional("losing", "Losing provider", ""),
+		{Name: "order", Label: "Order ID", Type: "text", Hint: "The ID to use in sipedge. Defaults to the carrier's name followed by the carrier's order ID."},
+		optional("customer", "Customer", ""), optional("losing", "Losing provider", ""),
 		{Name: "add", Label: "Create missing number records", Type: "checkbox"},
 	}
 }
@@ -60,7 +61,7 @@ func (c *Console) imported(v *visit) error {
 		refill(v, p.Fields)
 		return c.render(v, http.StatusOK, "import.html", frame{Title: "Import from " + form("carrier"), Nav: "orders", Page: p})
 	}
-	message := "Order imported. It now syncs from " + form("carrier") + "."
+	message := "Order imported. It is now updated automatically from " + form("carrier") + "."
 	if n := planned.Lint.Blocking; n > 0 {
 		message += " " + brief.Counted(n, "issue") + " must be resolved before its cutover can be armed."
 	}

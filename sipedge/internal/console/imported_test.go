@@ -63,7 +63,7 @@ func TestAnOrderIsSeenBeforeItIsTakenOver(t *testing.T) {
 		t.Fatalf("asked %+v", d.asked)
 	}
 	form.Set("keep", "true")
-	if code, body, _ := anna.post(anna.at, "/console/import", form); code != http.StatusOK || !strings.Contains(body, "It now syncs from telnyx. 1 issue must be resolved") {
+	if code, body, _ := anna.post(anna.at, "/console/import", form); code != http.StatusOK || !strings.Contains(body, "It is now updated automatically from telnyx. 1 issue must be resolved") {
 		t.Errorf("%d %.900s", code, body)
 	}
 	if want := (admin.OrderImport{From: "telnyx:77", Customer: "globex", AddNumbers: true}); len(d.asked) != 2 || d.asked[1] != want {

@@ -27,7 +27,7 @@ func (c *Console) stream(v *visit, parts []part, next func(done <-chan struct{})
 	if c.streams.Add(1) > maxStreams {
 		c.streams.Add(-1)
 		v.w.Header().Set("Retry-After", "5")
-		http.Error(v.w, "too many live pages are open on this edge; close one, or use another edge", http.StatusServiceUnavailable)
+		http.Error(v.w, "too many auto-updating console pages are open on this edge; close one, or use another edge", http.StatusServiceUnavailable)
 		return nil
 	}
 	defer c.streams.Add(-1)

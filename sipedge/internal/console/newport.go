@@ -275,7 +275,7 @@ func (p *newPortPage) preview(v *visit, drafts []PortDraft) error {
 	p.Digest = hex.EncodeToString(digest.Sum(nil))
 	details := contactDetails(v)
 	if len(customers) > 1 && (details.Contact != nil || details.Documents != nil) {
-		return invalid("The spreadsheet has %d customers, but a contact or LOA link applies to only one. Clear those fields here, then set them on each order.", len(customers))
+		return invalid("The spreadsheet has %d customers, but a contact or LOA link can apply to only one customer. Clear those fields here, then set them on each order.", len(customers))
 	}
 	if err := details.Check(); err != nil {
 		return invalid("%s", err)

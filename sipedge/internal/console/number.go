@@ -124,7 +124,7 @@ func (p *numberPage) explain(x *admin.Explanation, r *admin.NumberRecord, at tim
 	case "route":
 		p.Sentence = []bit{brief.Say("%sgo to ", subject), brief.Strong(x.Authority, "%s", name[x.Authority]), brief.Say(": %s.", because)}
 	case "hold":
-		p.Sentence = []bit{brief.Say("%sare briefly held: %s.", subject, because)}
+		p.Sentence = []bit{brief.Say("%sare briefly delayed: %s.", subject, because)}
 	default:
 		p.Sentence = []bit{brief.Strong("bad", "%sare rejected", subject), brief.Say(": %s.", because)}
 	}
@@ -182,7 +182,7 @@ func turned(t *admin.ExplainTurns, name map[string]string) string {
 	case "route":
 		return "go to " + name[t.Authority] + ": " + because + "."
 	case "hold":
-		return "are briefly held: " + because + "."
+		return "are briefly delayed: " + because + "."
 	}
 	return "are rejected: " + because + "."
 }
@@ -194,9 +194,9 @@ func switchForm(path, authority string, clk clock) *form {
 		to, name = "legacy", "legacy"
 	}
 	return &form{Action: path + "/switch?to=" + to, Title: "Switch to " + name, Button: "Review switch", Class: "main", Key: newKey(),
-		Help: "A switch changes routing without a port. It is approved, armed and rolled back like a cutover.",
+		Help: "Switching reroutes this number's calls without a port order. The change is approved, armed and rolled back like any other cutover.",
 		Fields: []field{
-			{Name: "when", Label: "Switch at (" + clk.label(clk.now) + ")", Type: "datetime-local", Hint: "Leave this empty to switch as soon as it is approved."},
+			{Name: "when", Label: "Switch at (" + clk.label(clk.now) + ")", Type: "datetime-local", Hint: "Leave this empty to switch as soon as the change is approved."},
 			required("reason", "Reason", ""),
 		}}
 }

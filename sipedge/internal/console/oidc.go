@@ -184,7 +184,7 @@ func (c *Console) whoCame(r *http.Request) (pass admin.Pass, next string, err er
 		return pass, "", errors.New("the ID token belongs to another login; try again")
 	}
 	if pass, ok = c.API.Subject(id.Subject); !ok {
-		return pass, "", fmt.Errorf("subject %q at %s has no access; ask an administrator to add oidc: %q to your entry under admin.tokens", id.Subject, p.name(), id.Subject)
+		return pass, "", fmt.Errorf("user %q at %s does not have access; ask an administrator to add oidc: %q to your entry under admin.tokens", id.Subject, p.name(), id.Subject)
 	}
 	return pass, a.next, nil
 }

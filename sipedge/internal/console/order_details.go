@@ -99,7 +99,7 @@ var detailForms = []orderForm{{
 		for _, s := range o.view.Details.Services {
 			fields = append(fields, choice(string(s.Service), serviceNames[s.Service], string(s.State), serviceStates...))
 		}
-		return append(fields, field{Name: "detail", Label: "Note", Type: "text", Hint: "Required to waive a service."})
+		return append(fields, field{Name: "detail", Label: "Note", Type: "text", Hint: "A note is required if you waive a service."})
 	},
 	submit: func(v *visit, o *orderData) (string, error) {
 		var changed order.Details
@@ -125,7 +125,7 @@ var detailForms = []orderForm{{
 	}),
 }, {
 	name: "document", title: "Add document", button: "Add document", help: "sipedge stores a link, not the file. A document with the same name is replaced.",
-	fields: fixedFields(required("name", "Name", "For example, invoice or csr. If you name the document loa, its link is sent to the customer for signing."),
+	fields: fixedFields(required("name", "Name", "For example, “invoice” or “csr”. If you name the document “loa”, its link is sent to the customer for signing."),
 		field{Name: "url", Label: "Link", Type: "url", Required: true}),
 	submit: adding("Document added.", func(v *visit, _ *orderData) order.Details {
 		return order.Details{Documents: []order.Link{{Name: v.value("name"), URL: v.value("url")}}}

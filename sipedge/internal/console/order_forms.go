@@ -176,7 +176,7 @@ var eventForms = []orderForm{{
 	applies: func(o *orderData) bool { return o.changedBy(submitEvent(o)) }, fields: fixedFields(),
 	submit: recording("Order marked as submitted.", func(_ *visit, o *orderData) (order.Event, error) { return submitEvent(o), nil }),
 }, {
-	name: "foc", title: "Record FOC date", button: "Record FOC", help: "Enter the date that the losing provider confirmed. A new date cancels an armed cutover.",
+	name: "foc", title: "Record FOC date", button: "Record FOC", help: "Enter the date that the losing provider confirmed. If the cutover is armed, changing the date cancels it.",
 	applies: func(o *orderData) bool {
 		due, err := order.ParseUpcoming("12:00", "UTC", o.now, time.LoadLocation)
 		return err == nil && o.accepts(order.FOCReceived{FOC: order.FOC{Version: sample, Due: due}})
@@ -189,8 +189,8 @@ var eventForms = []orderForm{{
 	submit: recording("FOC date recorded.", focEvent),
 },
 	exceptionForm("reject", "rejection", order.Rejection, "The reason is included in the message to the customer, so describe what to correct."),
-	exceptionForm("jeopardy", "jeopardy", order.JeopardyOf, "The FOC date is at risk. This cancels an armed cutover."),
-	exceptionForm("conflict", "conflict", order.ConflictOf, "The port is disputed at the NPAC. This cancels an armed cutover."),
+	exceptionForm("jeopardy", "jeopardy", order.JeopardyOf, "The FOC date is at risk. If the cutover is armed, recording a jeopardy cancels it."),
+	exceptionForm("conflict", "conflict", order.ConflictOf, "The port is disputed at the NPAC. If the cutover is armed, recording a conflict cancels it."),
 	{
 		name: "clear", title: "Resolve exception", button: "Resolve", help: "Record how the problem was resolved. The cutover then needs to be armed again.",
 		applies: func(o *orderData) bool { return clearable(o) != nil },
@@ -221,7 +221,7 @@ var eventForms = []orderForm{{
 			return ev, nil
 		}),
 	}, {
-		name: "cancel", title: "Cancel port", button: "Cancel port", class: "danger", help: "This cancels an armed cutover. The order stays open until the carrier confirms.",
+		name: "cancel", title: "Cancel port", button: "Cancel port", class: "danger", help: "If the cutover is armed, it is canceled. The order stays open until the carrier confirms the cancellation.",
 		applies: accepting(order.CancelAsked{By: sample, Reason: sample}), fields: requestFields,
 		submit: recording("Cancellation requested.", func(v *visit, _ *orderData) (order.Event, error) {
 			return order.CancelAsked{By: cmp.Or(v.value("by"), v.by.Name), Reason: v.value("reason")}, nil
@@ -233,7 +233,8 @@ var eventForms = []orderForm{{
 		name: "cancelled", title: "Mark canceled", button: "Mark canceled", class: "danger", help: "Record that the carrier has canceled the port. This closes the order.",
 		applies: accepting(order.CancelConfirmed{}), fields: fixedFields(), submit: recording("Order canceled.", always(order.CancelConfirmed{})),
 	}, {
-		name: "snapback", title: "Record snapback", button: "Record snapback", class: "danger", help: "This reverses the port itself. To move only the calls, roll back the cutover.",
+		name: "snapback", title: "Record snapback", button: "Record snapback", class: "danger",
+		help:    "A snapback reverses the port itself. To change only the call routing, roll back the cutover instead.",
 		applies: accepting(order.SnapbackAsked{By: sample, Reason: sample}), fields: requestFields,
 		submit: recording("Snapback recorded.", func(v *visit, _ *orderData) (order.Event, error) {
 			return order.SnapbackAsked{By: cmp.Or(v.value("by"), v.by.Name), Reason: v.value("reason")}, nil

@@ -24,7 +24,7 @@ func TestHeldAndRescuedCallsAreMarked(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		`/calls/aaaaaa\?edge=edge-1"><title>10:00 AM CST[^<]*held briefly[^<]*</title><circle class="mark held"`,
+		`/calls/aaaaaa\?edge=edge-1"><title>10:00 AM CST[^<]*delayed briefly[^<]*</title><circle class="mark held"`,
 		`/calls/bbbbbb\?edge=edge-2"><title>10:00:59 AM CST[^<]*failed over to the other side</title><circle class="mark rescued"`,
 	} {
 		if !regexp.MustCompile(want).MatchString(page.String()) {

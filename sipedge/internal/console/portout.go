@@ -65,7 +65,7 @@ var portOutForms = []orderForm{{
 	},
 }, {
 	name: "release", title: "Release numbers", button: "Release numbers", class: "danger",
-	help:    "Calls will go to the other carrier. Under the two-person rule, a second person must also release the numbers.",
+	help:    "Calls will go to the other carrier. If the two-person rule is enabled, a second person must confirm the release.",
 	applies: func(o *orderData) bool { return portOutOpen(&o.view) },
 	fields:  fixedFields(optional("text", "Note for the journal", ""), notifiedField),
 	submit: func(v *visit, o *orderData) (string, error) {

@@ -40,7 +40,7 @@ func tellRehearsal(r *admin.Rehearsal, holds bool, now time.Time) *rehearsalCard
 	case !r.Passed:
 		c.Verdict = brief.Strong("bad", "Failed %s.", ago)
 	case !holds:
-		c.Verdict = brief.Strong("warn", "Passed %s, but is no longer valid: it has expired, or the plan has changed.", ago)
+		c.Verdict = brief.Strong("warn", "Passed %s, but the result is no longer valid because it has expired or the plan has changed.", ago)
 	case r.Untested != "":
 		c.Verdict = brief.Strong("warn", "Passed %s, but %s.", ago, r.Untested)
 	default:

@@ -45,7 +45,7 @@ func exactText(t time.Time, clk clock) string {
 
 func notableText(n *admin.NotableCall, clk clock) string {
 	what := map[string]string{
-		"failed": "failed", "refused": "rejected by the edge", "held": "held briefly because of clock uncertainty",
+		"failed": "failed", "refused": "rejected by the edge", "held": "delayed briefly because of clock uncertainty",
 		"rescued": "failed over to the other side", "one_way": "one-way audio",
 	}[n.What]
 	text := clk.at(n.At) + ", " + brief.Phone(n.PublicNumber) + ": " + what

@@ -19,7 +19,7 @@ type Policy struct {
 
 // Why an address is refused.
 var (
-	ErrName      = errors.New("SDP connection line has a host name; only IP addresses are supported")
+	ErrName      = errors.New("SDP connection line (c=) contains a host name; only IP addresses are supported")
 	ErrMulticast = errors.New("SDP requests media to a multicast or broadcast address")
 	ErrLoopback  = errors.New("SDP requests media to a loopback address")
 	ErrPrivate   = errors.New("SDP requests media to an unreachable private address; if the trunk is behind NAT, set nat: true")
