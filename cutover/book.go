@@ -88,7 +88,7 @@ func (b *Book) enter(c *Cutover, group [2]ID, groups map[[2]ID]uint16, lists Lis
 		}
 		at := place(mine)
 		if at > maxValue {
-			return fmt.Errorf("cutover %s: too many groups of numbers are changing at once (the limit is %d); schedule some cutovers at a different time", c.ID, maxValue)
+			return fmt.Errorf("cutover %s: too many groups of numbers would change routing at the same time (the limit is %d); schedule some cutovers at a different time", c.ID, maxValue)
 		}
 		b.live.put(n, at)
 	}

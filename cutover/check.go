@@ -28,7 +28,7 @@ func Check(base, next *Revision, records Records, floors *Floors, lists Lists) e
 			case !known:
 				return fmt.Sprintf("%s has no number record on this edge; import it, or wait for the edge to load it", n)
 			case holder != c.First:
-				return fmt.Sprintf("%s is routed to %s, but the cutover starts from %s; correct the plan or the number record", n, holder, c.First)
+				return fmt.Sprintf("%s is routed to %s, but the cutover expects it to start on %s; correct the plan or the number record", n, holder, c.First)
 			}
 			return ""
 		})
@@ -41,7 +41,7 @@ func Check(base, next *Revision, records Records, floors *Floors, lists Lists) e
 		err := each(&c, lists, func(n routing.PublicNumber) string {
 			// A number that was deleted meanwhile is unknown before and after.
 			if number, known := records.Get(n); known && number.RoutingAuthority != final {
-				return fmt.Sprintf("the record of %s has routing_authority %s, but the cutover ended on %s; update the record first", n, number.RoutingAuthority, final)
+				return fmt.Sprintf("the record of %s has routing_authority %s, but the cutover left the number routed to %s; update the record first", n, number.RoutingAuthority, final)
 			}
 			return ""
 		})

@@ -160,7 +160,7 @@ func (e Edge) applied(entry Entry) (Edge, error) {
 	switch entry.Kind {
 	case KindPromised:
 		if !entry.Generation.Above(e.Generation) {
-			return e, fmt.Errorf("generation %s is out of order after %s", entry.Generation, e.Generation)
+			return e, fmt.Errorf("generation %s is out of sequence: it follows %s", entry.Generation, e.Generation)
 		}
 		e.Generation = entry.Generation
 	case KindStanding:

@@ -64,7 +64,7 @@ func DecodeList(id ListID, text []byte) (List, error) {
 			return List{}, fmt.Errorf("list: line %d: %w", len(numbers)+1, err)
 		}
 		if n <= last || len(numbers) == MaxList {
-			return List{}, fmt.Errorf("list: line %d: %s is out of order or exceeds the size limit", len(numbers)+1, n)
+			return List{}, fmt.Errorf("list: line %d: %s is out of sequence, or the list is too long", len(numbers)+1, n)
 		}
 		numbers, last, text = append(numbers, n), n, text[end+1:]
 	}

@@ -85,12 +85,13 @@ func (b Blocked) Error() string {
 	for _, o := range b {
 		switch o.Why {
 		case WhyReport:
-			all = append(all, fmt.Sprintf("%s (a member of revision %s) has not reported. Start it, or if it is permanently stopped: %s", o.Member, o.Revision, o.Member.OffCommand()))
+			all = append(all, fmt.Sprintf("%s (a member of revision %s) has not sent its copy of the schedule. Start it, or if it is permanently stopped: %s", o.Member, o.Revision, o.Member.OffCommand()))
 		case WhyJournal:
-			all = append(all, fmt.Sprintf("%s was declared off, but may have used revision %s to route calls after %s. Restore that edge's journal. If it stopped before that time, record when: %s --stopped TIME",
+			all = append(all, fmt.Sprintf("%s was removed from the fleet, but may have used revision %s to route calls after %s. "+
+				"Restore that edge's journal or, if the edge stopped earlier, record its stop time: %s --stopped TIME",
 				o.Member, o.Revision, stamp(o.Differs), o.Member.OffCommand()))
 		case WhyWitness:
-			all = append(all, fmt.Sprintf("no active edge from revision %s has reported, so later changes may be missing. "+
+			all = append(all, fmt.Sprintf("no active edge that is a member of revision %s has sent its copy of the schedule, so later changes may be missing. "+
 				"Start one of those edges, or if none is left: cutoverctl store init --reason \"no edge is left\"",
 				o.Revision))
 		default:

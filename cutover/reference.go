@@ -62,7 +62,7 @@ func (s *Store) Put(l List) {
 }
 
 var (
-	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that have not reported") //nolint:staticcheck // a proper noun
+	errUnrecovered = errors.New("Redis is still recovering; cutoverctl store status lists the edges that it is waiting for") //nolint:staticcheck // a proper noun
 	errNotPending  = errors.New("the revision is not pending: it was committed, aborted or never proposed")
 	errTooLate     = errors.New("the revision's deadline has passed")
 )
@@ -102,7 +102,8 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 	if next.Floats() {
 		after, until := Room(s.Committed, next)
 		if !soonest.After(after) || !before(soonest, until) {
-			return nil, fmt.Errorf("revision %s cannot take effect until %s, which is not between %s and the next change at %s; schedule it after that change", next.ID, stamp(soonest), stamp(after), stamp(until))
+			return nil, fmt.Errorf("revision %s cannot take effect until %s, but must take effect after %s and before the next change at %s; schedule it after that change",
+				next.ID, stamp(soonest), stamp(after), stamp(until))
 		}
 		next = next.Filled(soonest)
 	}
@@ -111,7 +112,7 @@ func (s *Store) Propose(next *Revision, now time.Time) (*Revision, error) {
 	}
 	d := Differs(s.Committed, next)
 	if d != Never && d.Before(soonest) {
-		return nil, fmt.Errorf("revision %s takes effect at %s, within the lead time of %s; schedule it for %s or later", next.ID, stamp(d), f.Lead, stamp(soonest))
+		return nil, fmt.Errorf("revision %s takes effect at %s, but the edges need %s of lead time; schedule it for %s or later", next.ID, stamp(d), f.Lead, stamp(soonest))
 	}
 	if b := Behind(s.Committed, next); now.Before(b.Add(f.Guard)) {
 		return nil, fmt.Errorf("revision %s removes a cutover whose last flip is at %s; wait until the guard time (%s) has elapsed after that flip", next.ID, stamp(b), f.Guard)
@@ -163,7 +164,7 @@ func (s *Store) Ack(m MemberID, id RevisionID, now time.Time) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !s.Pending.Has(m) || s.IsOff(m):
-		return fmt.Errorf("%s is not a member of revision %s, or was declared off", m, id)
+		return fmt.Errorf("%s is not a member of revision %s, or was removed from the fleet", m, id)
 	case !now.Before(s.Deadline):
 		return errTooLate
 	}
@@ -208,7 +209,7 @@ func (s *Store) Refuse(m MemberID, id RevisionID, reason string) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !s.Pending.Has(m) || s.IsOff(m):
-		return fmt.Errorf("%s is not a member of revision %s, or was declared off", m, id)
+		return fmt.Errorf("%s is not a member of revision %s, or was removed from the fleet", m, id)
 	}
 	s.abort(string(m) + ": " + reason)
 	return nil
@@ -224,7 +225,7 @@ func (s *Store) Abort(id RevisionID, now time.Time, operator bool) error {
 	case s.Pending.id() != id || id == "":
 		return errNotPending
 	case !operator && now.Before(s.Deadline):
-		return fmt.Errorf("revision %s is pending until %s; only an operator can abort it earlier", id, stamp(s.Deadline))
+		return fmt.Errorf("revision %s is pending until %s; before then, only an operator can abort it", id, stamp(s.Deadline))
 	}
 	s.abort("aborted")
 	return nil
@@ -287,7 +288,7 @@ func (s *Store) Leave(m MemberID, stopped, now time.Time) error {
 		return err
 	}
 	if s.Committed.Has(m) && !s.liveBut(m) {
-		return fmt.Errorf("%s is the last active edge; keep it running until another has joined, or stop it and keep its data directory", m)
+		return fmt.Errorf("%s is the last active edge; keep it running until another edge has joined. If you must stop it, keep its data directory", m)
 	}
 	return s.DeclareOff(m, stopped, now)
 }
@@ -324,7 +325,7 @@ func (s *Store) Adopt() error {
 	case err != nil:
 		return err
 	case s.Committed == nil || s.liveBut(""):
-		return errors.New("cannot adopt the stored cutover schedule: it does not exist, or its fleet still has an active edge")
+		return errors.New("cannot adopt the stored cutover schedule: either Redis has no schedule, or an edge that uses it is still active")
 	}
 	s.Adopted = true
 	return nil

@@ -70,14 +70,14 @@ func TestRule01WhatMayFollowWhat(t *testing.T) {
 		r.Schedule = append(r.Schedule, Cutover{ID: "c-9", List: lists[0].ID(), Count: 1, First: routing.Legacy})
 	}
 	for says, change := range map[string]func(*Revision){
-		"until it is declared off":    func(r *Revision) { r.Members = r.Members[:1] },
+		"removed while it is active":  func(r *Revision) { r.Members = r.Members[:1] },
 		"cannot change anything else": func(r *Revision) { r.Members = append(slices.Clone(r.Members), "z~1"); steps(w.now.Add(time.Hour))(r) },
 		"from the current revision":   func(r *Revision) { r.Previous = id(9) },
 		"only one at a time":          meets,
 		"is missing; upload it": func(r *Revision) {
 			r.Schedule[0] = Cutover{ID: "c-8", List: list(7).ID(), Count: 10, First: routing.Legacy}
 		},
-		"changed its numbers":            func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
+		"numbers and starting side":      func(r *Revision) { r.Schedule[0].List = lists[1].ID() },
 		"members must be sorted":         func(r *Revision) { r.Members = []MemberID{"b~1", "a~1"} },
 		"is shorter than the guard time": func(r *Revision) { r.Fleet.Lead = time.Second },
 	} {
@@ -98,7 +98,7 @@ func TestRule02OnlyWhatLiesAhead(t *testing.T) {
 	w := newFleet(t, 2)
 	s := w.live()
 	_, err := s.Propose(w.next(steps(w.now.Add(2*time.Second-time.Microsecond))), w.now)
-	refused(t, err, "within the lead time")
+	refused(t, err, "of lead time")
 	w.proposes(t, w.next(steps(w.now.Add(2*time.Second))))
 	_, err = s.Propose(w.next(steps(w.now.Add(time.Hour))), w.now)
 	refused(t, err, "is pending")
@@ -122,7 +122,7 @@ func TestRule02FlipNowIsTooLateWhenItFlipsByItself(t *testing.T) {
 	}
 	w.now = w.now.Add(3 * time.Second)
 	_, err := w.live().Propose(w.next(steps(time.Time{})), w.now)
-	refused(t, err, "is not between")
+	refused(t, err, "must take effect after")
 	// And a rollback can follow it at once.
 	next := w.proposes(t, w.next(steps(w.now.Add(time.Second), time.Time{})))
 	if d := Differs(w.live().Committed, next); !d.Equal(w.now.Add(2 * time.Second)) {

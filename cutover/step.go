@@ -213,10 +213,11 @@ func (e Edge) predecessor(s *StoreSeen) (base *Revision, follows bool) {
 // its place from then on, and they say what holds after its last turn.
 func checkClock(p Pair, at routing.Interval) error {
 	if d := p.D(); !before(at.Latest, d) {
-		return fmt.Errorf("the change takes effect at %s, which may already have passed (given clock error, the current time could be as late as %s); choose a later time", stamp(d), stamp(at.Latest))
+		return fmt.Errorf("the change takes effect at %s, which may already have passed (allowing for clock uncertainty, the current time could be as late as %s); choose a later time",
+			stamp(d), stamp(at.Latest))
 	}
 	if b := Behind(p.Committed, p.Prepared); !at.After(b) {
-		return fmt.Errorf("cannot remove a cutover whose last flip at %s may not have happened yet (given clock error, the current time could be as early as %s); settle the cutover later",
+		return fmt.Errorf("cannot remove a cutover whose last flip at %s may not have happened yet (allowing for clock uncertainty, the current time could be as early as %s); settle the cutover later",
 			stamp(b), stamp(at.Earliest))
 	}
 	return nil
@@ -345,7 +346,7 @@ func (e Edge) publish() Effect {
 }
 
 // over is why an identity ends.
-const over = "this edge was declared off, or its journal is out of date; rejoining with a new identity"
+const over = "this edge was removed from the fleet, or its journal is out of date; rejoining with a new identity"
 
 // sendReport tells a generation that is not yet recovered what the journal holds, and asks
 // it to finish its recovery (rule 7).

@@ -137,7 +137,7 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		}
 		joined = true
 		if off(m) {
-			return fail("member %s was declared off and must rejoin with a new identity", m)
+			return fail("member %s was removed from the fleet and must rejoin with a new identity", m)
 		}
 	}
 	if prev == nil {
@@ -150,7 +150,7 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 		// An edge that is removed while it runs would go on answering by prev when next is
 		// in force.
 		if !next.Has(m) && !off(m) {
-			return fail("member %s cannot be removed until it is declared off", m)
+			return fail("member %s cannot be removed while it is active; stop it, then run: cutoverctl edges declare-off EDGE --reason REASON", m)
 		}
 	}
 	// An edge that joins has not followed the earlier revisions. It can agree to one that
@@ -161,7 +161,7 @@ func (next *Revision) Follows(prev *Revision, off func(MemberID) bool) error {
 	for i := range next.Schedule {
 		c := &next.Schedule[i]
 		if was := prev.Cutover(c.ID); was != nil && (was.List != c.List || was.Count != c.Count || was.First != c.First) {
-			return fail("cutover %s changed its numbers or its starting side; cancel it and plan a new one", c.ID)
+			return fail("the numbers and starting side of cutover %s cannot be changed; cancel it and plan a new one", c.ID)
 		}
 	}
 	return nil

@@ -42,14 +42,14 @@ func emergency(a *Auditor, d *Decision) (string, bool) {
 			return "", true
 		}
 	}
-	return "the journal has no matching emergency switch", a.chain.end.After(d.At.Add(emergencySlack))
+	return "the journal has no record of emergency routing for this call", a.chain.end.After(d.At.Add(emergencySlack))
 }
 
 // removalNote explains a misrouted call by the removal of its edge, if there was one before it.
 func (c *chain) removalNote(d *Decision) string {
 	for _, e := range slices.Backward(c.removals) {
 		if name, _, _ := strings.Cut(e.get("edge"), "~"); name == d.Edge && e.at().Before(d.Interval.Latest) {
-			return fmt.Sprintf("; call %s was handled by %s, which %s had declared off at %s (%s)", d.Call, d.Edge, e.get("who"), e.at().Format(time.RFC3339), e.get("reason"))
+			return fmt.Sprintf("; call %s was handled by %s, an edge that %s had removed from the fleet at %s (%s)", d.Call, d.Edge, e.get("who"), e.at().Format(time.RFC3339), e.get("reason"))
 		}
 	}
 	return ""

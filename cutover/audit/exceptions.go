@@ -48,7 +48,7 @@ func (a *Auditor) founded() {
 		case !ok:
 			a.unproved("calls by " + d.Because + " whose records do not show what it rests on")
 		case wrong != "":
-			a.found("exception_unfounded", []string{d.Where}, "%s was routed to %s with reason %s, but %s", d.Number, d.Authority, d.Because, wrong)
+			a.found("exception_unfounded", []string{d.Where}, "%s was routed to %s with reason code %s, but %s", d.Number, d.Authority, d.Because, wrong)
 		}
 	}
 }
@@ -90,7 +90,7 @@ const becauseTestLine = "test_line"
 func testLine(a *Auditor, d *Decision) (string, bool) {
 	switch {
 	case d.Number != "":
-		return "the dialed number is a public number, not a test line", true
+		return "the dialed number is a public number, not one reserved for testing", true
 	case a.trusts != nil && !a.trusts[d.Trunk].TestOverride:
 		return "trunk " + d.Trunk + " is not trusted to choose a destination", true
 	}
@@ -142,7 +142,7 @@ const chainWindow = 12 * time.Second
 // legacy call to the number has rung meanwhile.
 func (a *Auditor) chained(d *Decision) (string, bool) {
 	if len(d.Chain) < routing.LoopDepth-1 || d.Caller == "" {
-		return "the caller was anonymous or there were too few preceding calls to indicate a loop", true
+		return "no loop can be inferred: the caller was anonymous, or too few calls preceded this one", true
 	}
 	next := d
 	for _, call := range slices.Backward(d.Chain) {
@@ -154,7 +154,7 @@ func (a *Auditor) chained(d *Decision) (string, bool) {
 		case leg.Edge != d.Edge || leg.Number != d.Number || leg.Caller != d.Caller:
 			return "the preceding call " + call + " has a different edge, number or caller", true
 		case between < -nearby || between > chainWindow:
-			return "call " + call + " and the next call cannot form a loop: they started too far apart or out of order", true
+			return "call " + call + " and the next call cannot form a loop: they started too far apart or in the wrong sequence", true
 		case a.heard(call, next.At.Add(-nearby)):
 			return "call " + call + " rang or ended before the next one arrived", true
 		}
@@ -232,7 +232,7 @@ func rescue(a *Auditor, d *Decision, c *CDR, because string) string {
 		holder = routing.SpeakOps
 	}
 	if c.Authority != holder.Other().String() {
-		return "that reason applies only to calls rerouted to " + holder.Other().String()
+		return "that reason code applies only to calls rerouted to " + holder.Other().String()
 	}
 	if t := a.known.of(d.Number); t != nil && !d.Interval.Latest.Before(t.since) {
 		if holds, sure := t.line.During(d.Interval); !sure || holds != holder {
@@ -272,7 +272,7 @@ func (a *Auditor) carriedAsDecided(d *Decision, c *CDR) {
 			return
 		}
 		if wrong := rescue(a, d, c, c.Because); wrong != "" {
-			a.found("exception_unfounded", where, "call %s to %s was rerouted to %s with reason %s, but %s", d.Call, d.Number, c.Authority, c.Because, wrong)
+			a.found("exception_unfounded", where, "call %s to %s was rerouted to %s with reason code %s, but %s", d.Call, d.Number, c.Authority, c.Because, wrong)
 		}
 		return
 	case string(routing.PSAP):

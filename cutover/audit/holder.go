@@ -139,7 +139,7 @@ func (a *Auditor) asRevised(d *Decision) bool {
 			a.unproved("calls decided by a revision that is later than all in the journal")
 			return false
 		}
-		a.found("not_committed", []string{d.Where}, "%s was routed by revision %d, which has no commit in the journal", d.Number, d.Revision)
+		a.found("not_committed", []string{d.Where}, "%s was routed using revision %d, but the journal does not show that this revision was committed", d.Number, d.Revision)
 		return false
 	}
 	b := a.chain.bodies[k.id]

@@ -246,7 +246,7 @@ func (a *Auditor) linked(order []*Entry) {
 		case p > 1 && before != nil && e.Previous != before.Hash:
 			a.found("journal_broken", []string{before.Where, e.Where}, "entry %s does not link to %s", e.ID, before.ID)
 		case p == 1 && e.get("kind") != "generation":
-			a.found("journal_broken", []string{e.Where}, "entry %s is the first after Redis was initialized or recovered, but its kind is not \"generation\"", e.ID)
+			a.found("journal_broken", []string{e.Where}, "entry %s is the first one written after Redis was initialized or recovered, so its kind should be \"generation\"", e.ID)
 		case i > 0 && e.Previous != "" && !hashes[e.Previous]:
 			a.unproved("entries of the journal are missing before one that is there")
 		}

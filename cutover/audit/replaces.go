@@ -10,7 +10,7 @@ import (
 // must have flipped, and every gateway that was tried first must have answered 481.
 func (a *Auditor) crossedForReplaces(d *Decision, c *CDR) {
 	wrong := func(why string) {
-		a.found("exception_unfounded", []string{d.Where, c.Where}, "call %s to %s was rerouted to %s with reason replaces, but %s", d.Call, d.Number, c.Authority, why)
+		a.found("exception_unfounded", []string{d.Where, c.Where}, "call %s to %s was rerouted to %s with reason code \"replaces\", but %s", d.Call, d.Number, c.Authority, why)
 	}
 	switch {
 	case d.Because != string(routing.Cut) && d.Because != string(routing.RolledBack):

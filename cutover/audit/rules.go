@@ -48,7 +48,7 @@ func (a *Auditor) oneAnswer(d *Decision) {
 		return
 	}
 	if before.Authority != d.Authority {
-		a.found("revision_disagrees", []string{before.Where, d.Where}, "revision %d routed calls to %s inconsistently: one to %s (%s) and another to %s (%s)",
+		a.found("revision_disagrees", []string{before.Where, d.Where}, "under revision %d, calls to %s were routed inconsistently: one to %s (%s) and another to %s (%s)",
 			d.Revision, d.Number, before.Authority, before.Because, d.Authority, d.Because)
 	}
 }
@@ -71,7 +71,8 @@ func (a *Auditor) forward(d *Decision) {
 	if d.Interval.Mid().Sub(before.Interval.Mid()) < shuffled {
 		return
 	}
-	a.found("revision_goes_back", []string{before.Where, d.Where}, "edge %s routed %s by revision %d after it had already used revision %d", d.Edge, d.Number, d.Revision, before.Revision)
+	a.found("revision_goes_back", []string{before.Where, d.Where},
+		"edge %s routed a call to %s using revision %d, although it had already used the newer revision %d", d.Edge, d.Number, d.Revision, before.Revision)
 }
 
 // holder: with the schedule at hand, a number in a cutover is carried only by who
@@ -101,7 +102,7 @@ func (a *Auditor) holder(d *Decision) {
 	}
 	holds, sure := t.During(d.Interval)
 	if !sure || holds.String() != d.Authority {
-		a.found("not_the_holder", []string{d.Where}, "%s was routed to %s during [%s, %s], but revision %d routes it to %s (certain: %v)", d.Number, d.Authority,
+		a.found("not_the_holder", []string{d.Where}, "%s was routed to %s during [%s, %s], but revision %d routes it to %s (same side for the whole interval: %v)", d.Number, d.Authority,
 			d.Interval.Earliest.UTC().Format("15:04:05.000000"), d.Interval.Latest.UTC().Format("15:04:05.000000"), d.Revision, holds, sure)
 	}
 }

@@ -143,7 +143,7 @@ const apartFrom = time.Second
 type WrongError struct{ By time.Duration }
 
 func (e *WrongError) Error() string {
-	return fmt.Sprintf("the Redis host's clock is off by %v; this edge is ignoring that clock for now", e.By.Round(time.Millisecond))
+	return fmt.Sprintf("the Redis host's clock is off by %v; this edge is temporarily ignoring that clock", e.By.Round(time.Millisecond))
 }
 
 // mostRefused bounds how many readings in a row are refused. Meanwhile an edge that is sure

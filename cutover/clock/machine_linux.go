@@ -70,11 +70,13 @@ func (m This) Lacks() error {
 		lacks = append(lacks, errForgets)
 	}
 	if synchronised, err := disciplined(); err != nil {
-		lacks = append(lacks, fmt.Errorf("adjtimex(2) is not permitted (%w), so the system clock is treated as unsynchronized. Clock error will grow twice as fast during a Redis outage. In the systemd unit, remove ProtectClock=yes and add SystemCallFilter=adjtimex", err))
+		lacks = append(lacks, fmt.Errorf("adjtimex(2) is not permitted (%w), so the system clock is treated as unsynchronized. "+
+			"Clock uncertainty will grow twice as fast during a Redis outage. In the systemd unit, remove ProtectClock=yes and add SystemCallFilter=adjtimex", err))
 	} else if !synchronised {
-		lacks = append(lacks, errors.New("the system clock is not synchronized, so clock error grows twice as fast during a Redis outage; run chrony or systemd-timesyncd"))
+		lacks = append(lacks, errors.New("the system clock is not synchronized, so clock uncertainty grows twice as fast during a Redis outage; run chrony or systemd-timesyncd"))
 	}
 	return errors.Join(lacks...)
 }
 
-var errForgets = errors.New("cannot detect reboots: " + bootID + " is unreadable, and neither /dev/shm nor /run is a tmpfs with an ID. If the edge restarts during a Redis outage, it will reject calls to numbers in a cutover. Make the file readable (in the systemd unit, remove ProcSubset=pid)")
+var errForgets = errors.New("cannot detect reboots: " + bootID + " is unreadable, and the fallback (a tmpfs ID from /dev/shm or /run) is unavailable. " +
+	"If the edge restarts during a Redis outage, it will reject calls to numbers in a cutover. Make the file readable (in the systemd unit, remove ProcSubset=pid)")

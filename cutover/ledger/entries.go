@@ -160,7 +160,7 @@ func (c *Chain) Add(e *Entry) {
 	case generation == was && seq != before+1:
 		c.breaks(e, fmt.Sprintf("entries are missing between %s and this one", c.Head.ID))
 	case generation != was && (generation < was || seq != 1 || e.Kind() != "generation"):
-		c.breaks(e, "invalid first entry of a generation")
+		c.breaks(e, "the first entry written after Redis was initialized or recovered is invalid")
 	}
 	if !c.started {
 		c.First, c.started = e.Head(), true

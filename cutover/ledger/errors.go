@@ -41,10 +41,11 @@ type ExistsError struct {
 
 func (e *ExistsError) Error() string {
 	if len(e.Reported) > 0 {
-		return fmt.Sprintf("Redis lost its data, and the edges are restoring it (reported so far: %s); wait for the recovery to finish", list(e.Reported))
+		return fmt.Sprintf("Redis lost its data, and the edges are restoring it (edges that have reported so far: %s); wait for the recovery to finish", list(e.Reported))
 	}
 	if e.Live {
-		return fmt.Sprintf("Redis is already initialized, and revision %d (%s) still lists an edge as a fleet member; start that edge, or declare it off first", e.Number, e.Committed)
+		return fmt.Sprintf("Redis is already initialized, and revision %d (%s) still lists an edge as a fleet member; "+
+			"start that edge, or first remove it: cutoverctl edges declare-off EDGE --reason REASON", e.Number, e.Committed)
 	}
 	if e.Number == 0 {
 		return "Redis is already initialized; start an edge"
@@ -91,7 +92,7 @@ func (e *StaleError) Error() string {
 type SoonError struct{ Differs, Earliest time.Time }
 
 func (e *SoonError) Error() string {
-	return fmt.Sprintf("%s is too soon for every edge to acknowledge the change; choose %s or later, or flip now", clockTime(e.Differs), clockTime(e.Earliest))
+	return fmt.Sprintf("%s does not leave enough time for every edge to acknowledge the change; choose %s or later, or flip now", clockTime(e.Differs), clockTime(e.Earliest))
 }
 
 // RoomError refuses a change "now" that would not come between the steps around it.
@@ -103,9 +104,9 @@ type RoomError struct {
 
 func (e *RoomError) Error() string {
 	if !e.Before.IsZero() && !e.Earliest.Before(e.Before) {
-		return fmt.Sprintf("too late to replace the flip at %[2]s: the change cannot take effect until %[1]s; wait for that flip, then retry if needed", clockTime(e.Earliest), clockTime(e.Before))
+		return fmt.Sprintf("too late to replace the flip at %[2]s: the change could not take effect before %[1]s. Wait for that flip, then retry if needed", clockTime(e.Earliest), clockTime(e.Before))
 	}
-	return fmt.Sprintf("the change would take effect at %s, before the preceding flip at %s; wait for that flip", clockTime(e.Earliest), clockTime(e.After))
+	return fmt.Sprintf("the change would take effect at %s, but it must follow the flip at %s; wait for that flip", clockTime(e.Earliest), clockTime(e.After))
 }
 
 // UnsettledError refuses to drop a cutover whose last step is not behind.
@@ -124,13 +125,13 @@ type MemberError struct {
 func (e *MemberError) Error() string {
 	switch e.Problem {
 	case "removed":
-		return fmt.Sprintf("edge %s cannot be removed while it may still be routing calls; declare it off first", e.Edge)
+		return fmt.Sprintf("edge %s cannot be removed while it may still be routing calls; stop it, then run: cutoverctl edges declare-off EDGE --reason REASON", e.Edge)
 	case "last":
-		return fmt.Sprintf("edge %s is the last active edge; keep it running until another has joined, or stop it and keep its data directory", e.Edge)
+		return fmt.Sprintf("edge %s is the last active edge; keep it running until another edge has joined. If you must stop it, keep its data directory", e.Edge)
 	case "off":
-		return fmt.Sprintf("edge %s was declared off and must rejoin with a new identity", e.Edge)
+		return fmt.Sprintf("edge %s was removed from the fleet and must rejoin with a new identity", e.Edge)
 	}
-	return fmt.Sprintf("edge %s is not a fleet member for this change; it must join the fleet first", e.Edge)
+	return fmt.Sprintf("edge %s cannot take part in this change because it has not joined the fleet", e.Edge)
 }
 
 // OverlapError refuses a number that is in another cutover.
@@ -179,7 +180,7 @@ type EarlyError struct {
 }
 
 func (e *EarlyError) Error() string {
-	return fmt.Sprintf("revision %s is pending until %s; only an operator can abort it earlier", e.ID, clockTime(e.Deadline))
+	return fmt.Sprintf("revision %s is pending until %s; before then, only an operator can abort it", e.ID, clockTime(e.Deadline))
 }
 
 // AbortedError says that a revision was aborted, with the reason as it was given.
@@ -196,7 +197,7 @@ func (e *AbortedError) Error() string {
 type CommittedError struct{ ID cutover.RevisionID }
 
 func (e *CommittedError) Error() string {
-	return fmt.Sprintf("revision %s is already committed; cancel, move or roll back the cutover instead", e.ID)
+	return fmt.Sprintf("revision %s is already committed; cancel the cutover, move it to another time or roll it back instead", e.ID)
 }
 
 // UnknownError says that the store knows nothing of a revision. That proves

@@ -72,11 +72,11 @@ func (l *Ledger) BeginAt(ctx context.Context, number uint64, over cutover.Genera
 // generation.
 func (l *Ledger) Report(ctx context.Context, r cutover.Report, seen Head) error {
 	if err := r.Member.Check(); err != nil {
-		return fmt.Errorf("while reporting for recovery: %w", err)
+		return fmt.Errorf("while sending this edge's recovery report: %w", err)
 	}
 	text, err := json.Marshal(r)
 	if err != nil {
-		return fmt.Errorf("while reporting for recovery: %w", err)
+		return fmt.Errorf("while sending this edge's recovery report: %w", err)
 	}
 	prepared, number := "", ""
 	if r.Prepared != nil {

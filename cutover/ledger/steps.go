@@ -166,7 +166,7 @@ func (l *Ledger) Refuse(ctx context.Context, g cutover.Generation, edge cutover.
 // recovery, once a generation has begun.
 func (l *Ledger) DeclareOff(ctx context.Context, edge cutover.MemberID, who, reason string, stopped time.Time) (Replicas, error) {
 	if err := edge.Check(); err != nil {
-		return Replicas{}, fmt.Errorf("while declaring an edge off: %w", err)
+		return Replicas{}, fmt.Errorf("while removing an edge from the fleet: %w", err)
 	}
 	_, have, err := l.run(ctx, request{step: offStep, wait: true, args: []any{string(edge), who, reason, micros(whole(stopped)), ""}})
 	return have, err

@@ -264,7 +264,7 @@ func TestRule1OverlapIsRefused(t *testing.T) {
 		// A cutover keeps its numbers as long as it lives.
 		other := next(r)
 		other.Schedule[0].List, other.Schedule[0].Count = shared.ID(), shared.Len()
-		if _, err := l.Propose(ctx, Proposal{Previous: r, Revision: other, Lists: []cutover.List{shared}}); err == nil || !strings.Contains(err.Error(), "changed its numbers") {
+		if _, err := l.Propose(ctx, Proposal{Previous: r, Revision: other, Lists: []cutover.List{shared}}); err == nil || !strings.Contains(err.Error(), "numbers and starting side") {
 			t.Fatalf("relisted: %v", err)
 		}
 		// A list of which nobody knows, and one that is not as long as is said.

@@ -34,10 +34,10 @@ func (o *Order) exceptionFix(kind ExceptionKind) string {
 func (o *Order) stateAdvice(p Purpose, again bool) (problem, fix string) {
 	st := o.PortingState
 	unsubmitted := []routing.PortingState{routing.NoPort, routing.Draft, routing.Validating, routing.LOAReady}
-	problem = fmt.Sprintf("the order is in state %s, but arming a %s requires %s", orNone(st), p, strings.Join(spellings(o.armStates(p, again)), " or "))
+	problem = fmt.Sprintf("the order's state is %s, but a cutover with purpose \"%s\" can be armed only in state %s", orNone(st), p, strings.Join(spellings(o.armStates(p, again)), " or "))
 	switch {
 	case (p == Depart) != (o.Kind == PortOut):
-		return fmt.Sprintf("a cutover with purpose %s does not match an order of kind %s", p, o.Kind), "correct the cutover's purpose"
+		return fmt.Sprintf("the cutover's purpose (%s) does not match the order's kind (%s)", p, o.Kind), "correct the cutover's purpose"
 	case len(o.Exceptions) > 0:
 		return problem, o.exceptionFix(o.Exceptions[0].Kind)
 	case p == Return && st.ComesToUs():
@@ -53,7 +53,7 @@ func (o *Order) stateAdvice(p Purpose, again bool) (problem, fix string) {
 	case st == routing.ROCSubmitted:
 		return problem, fmt.Sprintf("once the losing RespOrg releases the numbers, run: cutoverctl orders advance %s released", o.ID)
 	case st == routing.Released:
-		return problem, fmt.Sprintf("once the routing record is scheduled, run: cutoverctl orders advance %s cpr_scheduled", o.ID)
+		return problem, fmt.Sprintf("once the toll-free routing record (CPR) is scheduled, run: cutoverctl orders advance %s cpr_scheduled", o.ID)
 	}
 	return problem, fmt.Sprintf("check the order: cutoverctl orders show %s", o.ID)
 }

@@ -133,7 +133,7 @@ func TestWhoMayDoWhat(t *testing.T) {
 	}{
 		{"an operator", arm, cyd, []Approval{word}, now, ""},
 		{"the author", arm, anna, []Approval{word}, now, ""},
-		{"the approver alone", arm, bo, []Approval{word}, now, "a second person is required"},
+		{"the approver alone", arm, bo, []Approval{word}, now, "is performing this action, so a second person must approve it"},
 		{"a viewer", arm, Person{"vi", Viewer}, []Approval{word}, now, "has read-only access"},
 		{"nobody approved", arm, cyd, nil, now, "not approved yet"},
 		{"no approver's word", arm, cyd, []Approval{forged}, now, "does not have the approver role"},
@@ -208,7 +208,7 @@ func TestEdits(t *testing.T) {
 		t.Error(err)
 	}
 	p := goodPlan()
-	if _, err := p.Edit(p, "bo", live.Live); err == nil || !strings.Contains(err.Error(), "move or cancel") {
+	if _, err := p.Edit(p, "bo", live.Live); err == nil || !strings.Contains(err.Error(), "move it to another time") {
 		t.Error(err)
 	}
 	if q, err := p.Edit(p, "bo", nil); err != nil || q.Revision != 2 || q.Author != "bo" {

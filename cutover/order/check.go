@@ -84,7 +84,7 @@ func (l Numbers) check(r report, kind routing.NumberType) {
 		r.add("", "empty", "add at least one number")
 		return
 	case len(l) > MaxNumbers:
-		r.addf("", "split them into several orders", "%d numbers exceed the limit of %d per order", len(l), MaxNumbers)
+		r.addf("", "split the numbers across several orders", "%d numbers exceed the limit of %d per order", len(l), MaxNumbers)
 		return
 	}
 	var mixed, foreign int
@@ -95,7 +95,7 @@ func (l Numbers) check(r report, kind routing.NumberType) {
 			continue
 		}
 		if i > 0 && n <= l[i-1] {
-			r.addf(fmt.Sprintf("[%d]", i), "sort the list and remove duplicates", "%s is out of order after %s", n, l[i-1])
+			r.addf(fmt.Sprintf("[%d]", i), "sort the list and remove duplicates", "the list is not in ascending sequence: %s follows %s", n, l[i-1])
 		}
 		if n.TollFree() != (kind == routing.TollFree) && kind != routing.NumberTypeUnknown {
 			if mixed++; mixed <= 3 {
@@ -110,7 +110,7 @@ func (l Numbers) check(r report, kind routing.NumberType) {
 		}
 	}
 	if mixed > 3 {
-		r.addf("", "move them to a separate order", "%d of the %d numbers do not match number_type %s", mixed, len(l), kind)
+		r.addf("", "move those numbers to a separate order", "%d of the %d numbers do not match the order's number_type (%s)", mixed, len(l), kind)
 	}
 }
 
@@ -154,7 +154,7 @@ func (s *Standing) check(r report) {
 	case armed && (!s.Live.flips() || s.Live.Phase == Arming):
 		r.add("porting_state", "no cutover is armed", "use foc_confirmed until the cutover is armed")
 	case s.Previous == routing.Armed:
-		r.add("previous", "cannot be set to armed while a cancellation is pending", "use foc_confirmed")
+		r.add("previous", "cannot be set to \"armed\" while a cancellation is pending", "use foc_confirmed")
 	}
 }
 

@@ -118,19 +118,19 @@ func TestBounds(t *testing.T) {
 	for want, spoil := range map[string]func(*Order, *Plan){
 		"numbers: 100001 numbers": func(o *Order, p *Plan) { o.Numbers = span(12020000000, MaxNumbers+1) },
 		"numbers: empty":          func(o *Order, p *Plan) { o.Numbers = nil },
-		"numbers[1]: +12025550100 is out of order after +12025550101":    func(o *Order, p *Plan) { o.Numbers = Numbers{12025550101, 12025550100} },
-		"numbers[0]: 7 is not an E.164 number":                           func(o *Order, p *Plan) { o.Numbers = Numbers{7} },
-		"numbers: 6 of the 6 numbers do not match":                       func(o *Order, p *Plan) { o.Numbers = span(18005550100, 6) },
-		"note: 1001 bytes exceed":                                        func(o *Order, p *Plan) { o.Note = long },
-		"id: 65 characters exceed":                                       func(o *Order, p *Plan) { o.ID = ID(long[:65]) },
-		`losing_provider: "a\ab" contains an unprintable character`:      func(o *Order, p *Plan) { o.LosingProvider = "a\ab" },
-		`losing_provider: "#N/A" is a spreadsheet error value`:           func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
-		"gaining_provider: north is also the losing provider":            func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
-		"number_type: missing":                                           func(o *Order, p *Plan) { o.NumberType = 0 },
-		"new_billing_number: a new BTN does not apply to a full port":    func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
-		"new_billing_number: +12025550101 is being ported by this order": func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
-		"checklist.e911: \"perhaps\" is not a valid value":               func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
-		"foc.until: must be later than the FOC time":                     func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
+		"numbers[1]: the list is not in ascending sequence: +12025550100 follows +12025550101": func(o *Order, p *Plan) { o.Numbers = Numbers{12025550101, 12025550100} },
+		"numbers[0]: 7 is not an E.164 number":                                                 func(o *Order, p *Plan) { o.Numbers = Numbers{7} },
+		"numbers: 6 of the 6 numbers do not match":                                             func(o *Order, p *Plan) { o.Numbers = span(18005550100, 6) },
+		"note: 1001 bytes exceed":                                                              func(o *Order, p *Plan) { o.Note = long },
+		"id: 65 characters exceed":                                                             func(o *Order, p *Plan) { o.ID = ID(long[:65]) },
+		`losing_provider: "a\ab" contains an unprintable character`:                            func(o *Order, p *Plan) { o.LosingProvider = "a\ab" },
+		`losing_provider: "#N/A" is a spreadsheet error value`:                                 func(o *Order, p *Plan) { o.LosingProvider = "#N/A" },
+		"gaining_provider: north is also the losing provider":                                  func(o *Order, p *Plan) { o.GainingProvider = o.LosingProvider },
+		"number_type: missing":                                                                 func(o *Order, p *Plan) { o.NumberType = 0 },
+		"new_billing_number: a new BTN does not apply to a full port":                          func(o *Order, p *Plan) { o.NewBillingNumber = 12025550190 },
+		"new_billing_number: +12025550101 is being ported by this order":                       func(o *Order, p *Plan) { o.Scope, o.NewBillingNumber = Partial, 12025550101 },
+		"checklist.e911: \"perhaps\" is not a valid value":                                     func(o *Order, p *Plan) { o.Checklist.Emergency = "perhaps" },
+		"foc.until: must be later than the FOC time":                                           func(o *Order, p *Plan) { o.FOC = &FOC{Version: "v1", Due: o.FOC.Due, Until: o.FOC.Due} },
 		"exceptions[1].kind: duplicate": func(o *Order, p *Plan) {
 			e := Exception{Kind: JeopardyOf, Reason: "x"}
 			o.Exceptions = []Exception{e, e}
@@ -159,10 +159,10 @@ func TestBounds(t *testing.T) {
 			*p = evidencePlan()
 			p.Evidence.NativeIngress = &Threshold{1, 1, Span(48e9 * 3600)}
 		},
-		"rollback.within: -1s":                                 func(o *Order, p *Plan) { p.Rollback.Within = Span(-1e9) },
-		"acknowledged[0].warning: edge_missing is an error":    func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"edge_missing", "a", "b"}} },
-		"acknowledged[0].warning: \"x\" is not a lint finding": func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"x", "a", "b"}} },
-		"acknowledged[0].because: missing":                     func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"no_replica", "a", ""}} },
+		"rollback.within: -1s":                                  func(o *Order, p *Plan) { p.Rollback.Within = Span(-1e9) },
+		"acknowledged[0].warning: edge_missing is a lint error": func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"edge_missing", "a", "b"}} },
+		"acknowledged[0].warning: \"x\" is not a lint finding":  func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"x", "a", "b"}} },
+		"acknowledged[0].because: missing":                      func(o *Order, p *Plan) { p.Acknowledged = []Ack{{"no_replica", "a", ""}} },
 	} {
 		o, p := goodOrder(), goodPlan()
 		if o.Check() != nil || p.Check() != nil {
@@ -345,7 +345,7 @@ func TestNumbersOfAnOrderAsPeopleWriteThem(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		`order: { id: o, numbers: [ 1.20256E+10 ], ` + rest:                                                   "last digits were rounded or hidden by a spreadsheet; format the spreadsheet column as text",
-		`order: { id: o, numbers: [ "+12022000000 - +12022099999", "+12025550110", "+12025550111" ], ` + rest: `order.numbers[1]: exceeds the limit of 100000 numbers per order; split them into several orders`,
+		`order: { id: o, numbers: [ "+12022000000 - +12022099999", "+12025550110", "+12025550111" ], ` + rest: `order.numbers[1]: exceeds the limit of 100000 numbers per order; split the numbers across several orders`,
 		`order: { id: o, billing_number: "+12025550110-12", numbers: [ 1 ], ` + rest:                          `order.billing_number: "+12025550110-12" is a range; use a single number`,
 		`order: { id: o, numbers: [ (202) 555-0110 ], ` + rest:                                                `use the form "+12025550100", or add country: US at the top of the file`,
 		"country: Texas\norder: { id: o, numbers: [ 1 ], " + rest:                                             `line 1: country: "Texas" is not a country code; use a two-letter code such as US or DE`,

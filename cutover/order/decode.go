@@ -233,7 +233,7 @@ func (d *decoder) numbers(n *node, path string) Numbers {
 		span, err := d.plan.ReadText(c.text)
 		switch {
 		case err == nil && len(all)+int(span.Last-span.First) >= MaxNumbers:
-			d.fail(c, at(), fmt.Sprintf("exceeds the limit of %d numbers per order", MaxNumbers), "split them into several orders")
+			d.fail(c, at(), fmt.Sprintf("exceeds the limit of %d numbers per order", MaxNumbers), "split the numbers across several orders")
 			return nil
 		case errors.Is(err, e164.ErrRange):
 			d.fail(c, at(), fmt.Sprintf("the range %s is reversed or has more than %d numbers", quote(c.text), MaxNumbers), "put the lower number first, or split the range into several orders")

@@ -32,7 +32,7 @@ func TestDefaults(t *testing.T) {
 		`order: { numbers: [ 202-555-0100, 202-555-0110 ] }`:                               "customer_assignment: missing",
 		`order: { numbers: [ 202-555-0198, 202-555-0199 ] }`:                               "+12025550199 is already in order o/1",
 		`cutover: { order: o/1, purpose: snapback }`:                                       "at: missing",
-		"cutover: { order: o/1 }\nrecords: { destinations: [ { number: 202-555-0100 } ] }": "not in this file's order",
+		"cutover: { order: o/1 }\nrecords: { destinations: [ { number: 202-555-0100 } ] }": "not one of the numbers in this file's port order",
 	} {
 		f, err := d.ParseFile([]byte("zone: America/Chicago\n"+text), time.LoadLocation)
 		var got string

@@ -21,7 +21,7 @@ const (
 // Details are what people and carriers keep beside an order. They change nothing about its
 // calls. What is to be added has the same form.
 type Details struct {
-	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Messages are sent only if an address is set."`
+	Contact   *Contact     `json:"contact,omitempty" doc:"The customer contact for messages about the order. Messages are sent only if the contact's address field is set."`
 	AtCarrier *CarrierLink `json:"at_carrier,omitempty" doc:"The corresponding order at the carrier."`
 	PartOf    ID           `json:"part_of,omitempty" doc:"The original order, if this order was split from another." example:"o-1007"`
 	Comments  []Comment    `json:"comments,omitempty"`
@@ -53,7 +53,7 @@ type Comment struct {
 
 // Link is a paper that lies elsewhere.
 type Link struct {
-	Name   string    `json:"name" doc:"The document's name. If the name is loa, the link is sent to the customer for signing." example:"loa"`
+	Name   string    `json:"name" doc:"The document's name. The link of a document named 'loa' is sent to the customer for signing." example:"loa"`
 	URL    string    `json:"url"`
 	SHA256 string    `json:"sha256,omitempty" doc:"The SHA-256 hash of the document, in hex."`
 	At     time.Time `json:"at,omitzero"`
@@ -63,7 +63,7 @@ type Link struct {
 // Service is how far a thing beside the calls has come.
 type Service struct {
 	Service ServiceName  `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
-	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"The state of the service. If waived, the operator accepts responsibility and must give a reason in the detail field."`
+	State   ServiceState `json:"state" enum:"open,ordered,confirmed,failed,not_needed,waived" doc:"The service's state. With 'waived', the operator accepts responsibility and must give a reason in the detail field."`
 	Detail  string       `json:"detail,omitempty"`
 	At      time.Time    `json:"at,omitzero"`
 	By      string       `json:"by,omitempty"`

@@ -138,7 +138,7 @@ func (t Tally) add(p *Plan, numbers Numbers, s Signal) (Tally, Verdict) {
 		t.Sightings = slices.DeleteFunc(slices.Clone(t.Sightings), func(x Sighting) bool {
 			return x.Kind != ProviderWebhook && x.PublicNumber == s.PublicNumber && x.Originator == s.Originator
 		})
-		return t, Verdict{Why: s.Originator + " still routes " + s.PublicNumber.String() + " to the old switch"}
+		return t, Verdict{Why: s.Originator + " still routes " + s.PublicNumber.String() + " to the old carrier's switch"}
 	}
 	news := !slices.ContainsFunc(t.Sightings, func(x Sighting) bool {
 		return x.Kind == s.Kind && x.PublicNumber == s.PublicNumber && x.Originator == s.Originator
@@ -152,7 +152,7 @@ func refusal(p *Plan, numbers Numbers, s *Signal) string {
 	r := p.Evidence
 	switch {
 	case p.Mode != OnEvidence || r == nil:
-		return "this cutover does not flip on evidence"
+		return "this cutover is not set to flip on evidence of the port"
 	case s.At.Before(p.WindowOpen.UTC):
 		return "the evidence was seen before the window opened"
 	case s.At.After(p.WindowClose.UTC):

@@ -51,7 +51,7 @@ func TestEvidence(t *testing.T) {
 		},
 		"stale originator": {
 			{rn(12025550100, 12025550000, "a", 1), false, ""},
-			{rn(12025550100, 0, "a", 2), false, "a still routes +12025550100 to the old switch"}, // npdi without rn
+			{rn(12025550100, 0, "a", 2), false, "a still routes +12025550100 to the old carrier's switch"}, // npdi without rn
 			{rn(12025550101, 12025550000, "a", 3), false, "routing_number: 1 of 2 numbers"},
 			{rn(12025550102, 12025550000, "a", 4), true, ""},
 		},

@@ -48,7 +48,7 @@ func (defaults *Defaults) ParseFile(data []byte, zones Zones) (File, error) {
 		return f, d.report.err()
 	}
 	if f.Order == nil && f.Cutover == nil {
-		d.report.add("", "the file contains no order and no cutover", "add an order: or cutover: section")
+		d.report.add("", "the file contains no order and no cutover", "add an \"order\" or \"cutover\" section")
 	}
 	if o := f.Order; o != nil {
 		d.orderWalls(o, d.report.under("order"), zones, f.Zone)
@@ -79,7 +79,7 @@ func (rs *Records) check(r report, o *Order) {
 	for i := range rs.Destinations {
 		d, at := &rs.Destinations[i], r.under(fmt.Sprintf("destinations[%d]", i))
 		if o == nil || !o.Numbers.Has(d.Number) {
-			at.add("number", "not in this file's order", "use one of the order's numbers")
+			at.add("number", "not one of the numbers in this file's port order", "use one of the order's numbers")
 		}
 		for j, value := range []*routing.Destination{&d.Legacy, &d.SpeakOps} {
 			var err error
@@ -94,7 +94,7 @@ func (rs *Records) check(r report, o *Order) {
 func (d *decoder) untold(o *Order) {
 	r := d.report.under("order")
 	if o.Kind == Switch {
-		r.add("kind", "a switch cannot be planned from a file", "use cutoverctl switch NUMBER --to SIDE --reason REASON")
+		r.add("kind", "a switch (a cutover without a port order) cannot be planned from a file", "use cutoverctl switch NUMBER --to SIDE --reason REASON")
 	}
 	for key, given := range map[string]bool{
 		"porting_state": o.PortingState != 0, "previous": o.Previous != 0, "live": o.Live != nil, "cancel": o.Cancel != nil,

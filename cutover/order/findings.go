@@ -93,8 +93,8 @@ var catalogue = []Known{
 	{"foc_on_weekend", Warning, "The FOC date is a Saturday or Sunday, when most porting teams are unavailable."},
 	{"flip_before_foc", Warning, "The flip is scheduled before the FOC time."},
 	{"flip_long_after_foc", Warning, "The flip is more than 30 minutes after the FOC, so the losing provider may already have disconnected the numbers."},
-	{"flip_before_leaving", Warning, "A port-out flips before its FOC time, so calls would be rejected while the numbers are still in service."},
-	{"flip_soon_after_leaving", Warning, "A port-out flips less than 10 days after its FOC date, when some carriers may still be sending calls to the edge."},
+	{"flip_before_leaving", Warning, "A port-out is scheduled to flip before its FOC time, so calls would be rejected while the numbers are still in service."},
+	{"flip_soon_after_leaving", Warning, "A port-out is scheduled to flip less than 10 days after its FOC date, when some carriers may still be sending calls to the edge."},
 	{"outside_carrier_hours", Warning, "The flip is outside the gaining carrier's activation hours."},
 	{"connection_missing", Warning, "The gaining carrier has no SIP connection for some of the numbers."},
 	{"connection_unexpected", Warning, "The gaining carrier will deliver calls to a SIP connection that is not configured."},
@@ -105,7 +105,7 @@ var catalogue = []Known{
 	{"wall_time_wrong", Error, "A local time is invalid in its time zone, for example because a daylight saving change skips or repeats it."},
 	{"wall_time_moved", Error, "The time zone's rules changed after a time was entered."},
 	{"window_over", Error, "The cutover window has closed, or closes too soon to arm."},
-	{"flip_too_soon", Error, "The flip time has passed, or is too soon for every edge to acknowledge it."},
+	{"flip_too_soon", Error, "The flip time has passed, or does not leave enough time for every edge to acknowledge it."},
 	{"window_long", Warning, "The cutover window is longer than 24 hours."},
 
 	// The list.
@@ -117,14 +117,14 @@ var catalogue = []Known{
 
 	// The records.
 	{"number_unknown", Error, "A number has no number record."},
-	{"number_type_differs", Error, "A record's number_type differs from the order's."},
+	{"number_type_differs", Error, "A number record's number_type differs from the order's."},
 	{"number_in_cutover", Error, "A number is already in another active cutover."},
 	{"number_in_order", Error, "A number is already in another open order."},
-	{"authority_contradicts", Error, "A record's routing_authority does not match the cutover's starting side."},
-	{"state_contradicts", Error, "A record's porting_state differs from the order's."},
+	{"authority_contradicts", Error, "A number record's routing_authority is not the side that the cutover moves numbers from."},
+	{"state_contradicts", Error, "A number record's porting_state differs from the order's."},
 	{"customer_missing", Error, "A number that is porting in has no customer_assignment."},
 	{"customer_differs", Error, "A number is assigned to a customer other than the one on the order."},
-	{"losing_provider_differs", Warning, "A record lists a different provider than the order's losing provider."},
+	{"losing_provider_differs", Warning, "A number record lists a provider other than the order's losing provider."},
 	{"carriers_mixed", Warning, "The numbers have different underlying carriers."},
 	{"override_in_window", Warning, "An override applies to a number during the window, and takes precedence over the cutover."},
 
@@ -134,17 +134,17 @@ var catalogue = []Known{
 	{"lookup_carriers_mixed", Warning, "The portability data shows the numbers on several networks."},
 	{"lookup_recent_port", Warning, "A number was ported less than 30 days ago."},
 	{"lookup_lrn_not_pinned", Warning, "An rn_pinned route does not use the number's pre-port LRN."},
-	{"lookup_cannot_prove", Warning, "The port will not be visible in the portability data."},
+	{"lookup_cannot_prove", Warning, "Portability lookups will not be able to show that the numbers have ported."},
 
 	// The way.
 	{"route_missing", Error, "A route that the numbers use is not configured, or belongs to the other side."},
 	{"no_healthy_gateway", Error, "An edge cannot reach any gateway of a route."},
 	{"gateway_dark", Warning, "An edge cannot reach some gateways of a route."},
 	{"legacy_target_unsafe", Error, "The plan needs the legacy route after the port, but that route would loop calls back to the edge."},
-	{"destination_refused", Error, "A record's destination is not allowed by its route, or a required destination is missing."},
+	{"destination_refused", Error, "A number's destination is not allowed by its route, or a required destination is missing."},
 	{"destination_missing", Warning, "A number on a shadow_did or rn_pinned route has no destination, so the route dials the public number."},
 	{"no_way_back", Warning, "The legacy route stops working after the port, so rollback is not possible."},
-	{"no_rollback_plan", Warning, "The plan does not say when to roll back or who decides."},
+	{"no_rollback_plan", Warning, "The plan does not specify when to roll back or who makes that decision."},
 	{"test_number_elsewhere", Error, "A test number is not in the order."},
 	{"no_test_carrier", Warning, "The plan requires test calls through a carrier, but no edge has a test carrier."},
 	{"no_rescue_route", Warning, "The plan enables rescue (retrying failed calls on the other side), but the route does not allow it."},
@@ -156,11 +156,11 @@ var catalogue = []Known{
 	{"no_edges", Error, "No edge has joined the fleet."},
 	{"edge_missing", Error, "An edge has stopped sending heartbeats."},
 	{"edge_not_ready", Error, "An edge reports that it is not ready."},
-	{"edge_clock_wide", Error, "An edge's clock error exceeds clock.max_error."},
-	{clockUnsynchronized, Warning, "An edge's host has no synchronized clock. This warning does not have to be accepted."},
+	{"edge_clock_wide", Error, "An edge's clock uncertainty exceeds clock.max_error."},
+	{clockUnsynchronized, Warning, "An edge's host has no synchronized clock. You can arm the cutover without accepting this warning."},
 	{"edge_table_old", Error, "An edge's number records may be out of date."},
-	{"edge_too_old", Error, "An edge runs a release that does not support per-number destinations or switches."},
-	{"guard_small", Error, "The fleet's guard time (its safety margin) is too short for the current clock error."},
+	{"edge_too_old", Error, "An edge runs a release that does not support per-number destinations or cutovers without a port order."},
+	{"guard_small", Error, "The fleet's guard time (its safety margin) is too short for the current clock uncertainty."},
 }
 
 func finding(name string) (Known, bool) {

@@ -179,7 +179,7 @@ func (l *linter) papers() {
 		l.say("state_not_armable", "porting_state", fix, "%s", problem)
 	}
 	for _, e := range o.Exceptions {
-		l.say("exception_open", string(e.Kind), o.exceptionFix(e.Kind), "the order has an open exception (%s) since %s: %s", e.Kind, e.Since.UTC().Format(time.RFC3339), e.Reason)
+		l.say("exception_open", string(e.Kind), o.exceptionFix(e.Kind), "the order has had an open exception (%s) since %s: %s", e.Kind, e.Since.UTC().Format(time.RFC3339), e.Reason)
 	}
 	if p.Purpose == Arrive {
 		l.authorisation()
@@ -189,7 +189,7 @@ func (l *linter) papers() {
 		return
 	}
 	if o.Live.Cutover != p.ID {
-		l.say("number_in_cutover", string(o.Live.Cutover), "reuse that cutover's ID, or wait until it settles", "the order is still in cutover %s", o.Live.Cutover)
+		l.say("number_in_cutover", string(o.Live.Cutover), "reuse that cutover's ID, or wait until it settles", "the order's numbers are still in cutover %s", o.Live.Cutover)
 	}
 }
 
@@ -209,7 +209,8 @@ func (l *linter) checklist() {
 		}
 	}
 	if len(open) > 0 && p.Purpose == Arrive {
-		l.say("checklist_open", "checklist", fmt.Sprintf("mark each one confirmed or not_needed: cutoverctl orders service %s SERVICE confirmed", l.o.ID), "these services are not finished: %s", list(open))
+		l.say("checklist_open", "checklist", fmt.Sprintf("set each service to \"confirmed\" or \"not_needed\": cutoverctl orders service %s SERVICE confirmed", l.o.ID),
+			"these services are not finished: %s", list(open))
 	}
 }
 

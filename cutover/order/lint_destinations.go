@@ -26,10 +26,10 @@ func (l *linter) destination(r *routing.Number, id routing.RouteID, side routing
 	case err != nil:
 		l.each(r.PublicNumber, "destination_refused", string(id), "correct the number record, or the route's destinations.allow", "%s %s", field, err)
 	case d == "" && len(route.Gateways) == 0 && route.Destinations.AllowsURIs():
-		l.each(r.PublicNumber, "destination_refused", string(id), "set it to the SIP URI of the customer's PBX", "the record has no %s, and the route has no gateway", field)
+		l.each(r.PublicNumber, "destination_refused", string(id), "set it to the SIP URI of the customer's PBX", "the number record has no %s, and the route has no gateway", field)
 	case d == "" && (route.Target == routing.ShadowDID || route.Target == routing.RNPinned):
 		l.each(r.PublicNumber, "destination_missing", string(id), "accept this warning if the gateway translates the number, or set a destination: cutoverctl numbers set NUMBER "+field+"=DESTINATION",
-			"the record has no %s, so the %s route dials the public number. After the port, those calls will loop back to the edge", field, route.Target)
+			"the number record has no %s, so the %s route dials the public number. After the port, those calls will loop back to the edge", field, route.Target)
 	}
 	if d == "" {
 		return toPublicNumber

@@ -34,7 +34,8 @@ func (l *linter) take(n routing.PublicNumber, r *routing.Number) {
 func (l *linter) ways() {
 	p := l.p
 	if (p.Rollback.When == "" || p.Rollback.By == "") && !p.Purpose.Switches() {
-		l.say("no_rollback_plan", "rollback", "plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file", "the plan does not say when to roll back or who decides")
+		l.say("no_rollback_plan", "rollback", "plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file",
+			"the plan does not specify when to roll back or who makes that decision")
 	}
 	rescuesChecked, healthChecked := map[*routing.Route]bool{}, map[*routing.Route]bool{}
 	for _, w := range slices.SortedFunc(maps.Keys(l.taken), func(a, b way) int {
@@ -71,10 +72,10 @@ func (l *linter) legacy(route *routing.Route) {
 	if route.Target != routing.PSTNSameTN {
 		return
 	}
-	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route"
+	const do = "give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route"
 	switch p := l.p; {
 	case p.Purpose == Return && l.o.PortingState.ComesToUs():
-		l.say("legacy_target_unsafe", string(route.ID), do, "a pstn_same_tn route dials the public number, which loops back to the edge while the order is %s", l.o.PortingState)
+		l.say("legacy_target_unsafe", string(route.ID), do, "a pstn_same_tn route dials the public number, which loops back to the edge while the order's state is %s", l.o.PortingState)
 	case p.Purpose == Return, p.Purpose.Switches(): // the rehearsal refuses a switch that would loop
 	case p.Rollback.Within > 0 || p.Rollback.Auto != nil || p.Rescue.FallbackAfterCut:
 		l.say("legacy_target_unsafe", string(route.ID), "plan without a rollback, or "+do, "the plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge")
@@ -146,7 +147,8 @@ func (l *linter) edges() {
 		l.say("no_edges", "fleet", "start an edge and wait until it is ready", "no edge has joined the fleet")
 	}
 	if need := l.f.Store.Error + 2*widest; l.f.Fleet.Guard < need {
-		l.say("guard_small", "guard", "synchronize the clocks and check the latency to Redis: cutoverctl edges", "the fleet's guard time (its margin for clock error) is %s, but must be at least %s", l.f.Fleet.Guard, need)
+		l.say("guard_small", "guard", "synchronize the clocks and check the latency to Redis: cutoverctl edges",
+			"the fleet's guard time (its margin for clock uncertainty) is %s, but must be at least %s", l.f.Fleet.Guard, need)
 	}
 }
 
@@ -169,10 +171,10 @@ func (l *linter) edge(e *EdgeFacts) {
 		l.say("edge_too_old", where, "upgrade the edge before arming", "the edge's release ignores legacy_destination and speakops_destination, so it would dial the public number")
 	}
 	if e.IgnoresDestinations && l.o.Kind == Switch { // both came with the same release
-		l.say("edge_too_old", where, "upgrade the edge first", "the edge's release does not support switches")
+		l.say("edge_too_old", where, "upgrade the edge first", "the edge's release does not support cutovers without a port order")
 	}
 	if e.Error > l.f.MaxError {
-		l.say("edge_clock_wide", where, "check NTP on its host and its latency to Redis", "the edge's clock error is %s, above the limit of %s", e.Error, l.f.MaxError)
+		l.say("edge_clock_wide", where, "check NTP on its host and its latency to Redis", "the edge's clock uncertainty is %s, above the limit of %s", e.Error, l.f.MaxError)
 	}
 	switch age := l.f.Now.Sub(e.Table); {
 	case e.Table.IsZero():

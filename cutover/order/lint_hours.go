@@ -90,7 +90,8 @@ func (l *linter) carrierWindow() {
 	from, till := h.on(first.UTC, zone)
 	switch {
 	case last.UTC.Before(from):
-		l.say("outside_carrier_hours", where, "schedule the flip within those hours", "%s accepts activation requests from %d:00 to %d:00 %s. At %s, the numbers would still be with the losing provider",
+		l.say("outside_carrier_hours", where, "schedule the flip within those hours",
+			"%s accepts activation requests only from %d:00 to %d:00 %s. For a flip at %s, the numbers would still be with the losing provider",
 			h.provider, h.from, h.till, h.zone, last)
 	case !first.UTC.Before(till):
 		l.say("outside_carrier_hours", where, "schedule the flip within those hours",

@@ -81,7 +81,7 @@ func (l *linter) leaves(id ID) string {
 	}
 	if l.f.Order != nil {
 		if o := l.f.Order(id); o != nil && o.finished() && o.emergencyOpen() {
-			return fmt.Sprintf(`confirm or waive E911 so that the other order settles: cutoverctl orders service %s e911 confirmed, or e911 waived --detail "WHY"`, id)
+			return fmt.Sprintf(`confirm or waive E911 so that the other order settles: cutoverctl orders service %s e911 confirmed (to waive it, replace "confirmed" with: waived --detail "WHY")`, id)
 		}
 	}
 	return "remove the number from one of the two orders"
@@ -95,15 +95,15 @@ func (l *linter) claims(n routing.PublicNumber, r *routing.Number) {
 		if kind == "" {
 			kind = "(unknown)"
 		}
-		l.each(n, "number_type_differs", kind, "correct the record, or move the number to a separate order", "the record has number_type %s, but the order has %s", kind, o.NumberType)
+		l.each(n, "number_type_differs", kind, "correct the record, or move the number to a separate order", "the number record has number_type %s, but the order has %s", kind, o.NumberType)
 	}
 	if first := l.p.Purpose.From(); r.RoutingAuthority != first {
 		l.each(n, "authority_contradicts", r.RoutingAuthority.String(), "correct the record, or wait for the number's previous cutover to settle",
-			"the record has routing_authority %s, but the cutover starts from %s", r.RoutingAuthority, first)
+			"the number record has routing_authority %s, but the cutover moves numbers from %s", r.RoutingAuthority, first)
 	}
 	if r.PortingState != o.PortingState && o.Kind != Switch {
 		l.each(n, "state_contradicts", orNone(r.PortingState), "wait for the record to update, or check for another order: cutoverctl history NUMBER",
-			"the record has porting_state %s, but the order has %s", orNone(r.PortingState), orNone(o.PortingState))
+			"the number record has porting_state %s, but the order has %s", orNone(r.PortingState), orNone(o.PortingState))
 	}
 }
 
@@ -123,7 +123,7 @@ func (l *linter) owner(n routing.PublicNumber, r *routing.Number) {
 	}
 	if serving != "" && !routing.SameName(serving, o.LosingProvider) && l.p.Purpose == Arrive {
 		l.each(n, "losing_provider_differs", string(serving), "confirm the current provider; an LSR sent to the wrong provider will be rejected",
-			"the record lists provider %s, but the order's losing provider is %s", serving, o.LosingProvider)
+			"the number record lists provider %s, but the order's losing provider is %s", serving, o.LosingProvider)
 	}
 }
 
@@ -160,7 +160,7 @@ func (l *linter) siblings() {
 				"a full port closes the account at %s, but some numbers on that account are not in the order", o.LosingProvider)
 			continue
 		}
-		l.each(r.PublicNumber, "siblings_stay", string(o.LosingProvider), "confirm with the losing provider that they stay in service",
+		l.each(r.PublicNumber, "siblings_stay", string(o.LosingProvider), "confirm with the losing provider that those numbers stay in service",
 			"some of the customer's numbers stay with %s", o.LosingProvider)
 	}
 }

@@ -24,7 +24,8 @@ func (l *linter) times() {
 	case !l.f.Now.Before(p.WindowClose.UTC) || !armed && soonest.After(p.WindowClose.UTC):
 		l.say("window_over", "window_close", "set a new time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the window closes at %s, but the earliest possible flip is %s", p.WindowClose, soonest.UTC().Format(time.RFC3339))
 	case p.Mode == Scheduled && !p.At.UTC.IsZero() && !armed && soonest.After(p.At.UTC):
-		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME", "the earliest possible flip is %s, but the plan schedules it for %s", soonest.UTC().Format(time.RFC3339), p.At)
+		l.say("flip_too_soon", "at", "choose a later time: cutoverctl reschedule "+string(p.ID)+" --at TIME",
+			"the earliest possible flip is %s, but the plan schedules the flip for %s", soonest.UTC().Format(time.RFC3339), p.At)
 	}
 	if length := p.WindowClose.UTC.Sub(p.WindowOpen.UTC); length > 24*time.Hour {
 		l.say("window_long", "window_close", "limit the window to the hours when operators are available", "the window is %s long", length)
@@ -90,9 +91,10 @@ func (l *linter) commitment() {
 	switch {
 	case p.At.UTC.Before(from):
 		l.say("flip_before_foc", "at", "schedule the flip at or after the FOC time",
-			"the flip is %s before the FOC at %s, so calls would go to SpeakOps before the numbers are ported", from.Sub(p.At.UTC), foc.Due)
+			"the flip is scheduled %s before the FOC time of %s, so calls would go to SpeakOps before the numbers are ported", from.Sub(p.At.UTC), foc.Due)
 	case p.At.UTC.After(until.Add(late)):
-		l.say("flip_long_after_foc", "at", "schedule the flip closer to the FOC time, and enable rescue.early_disconnect", "the flip is %s after the FOC, so the losing provider may already have disconnected the numbers", p.At.UTC.Sub(until))
+		l.say("flip_long_after_foc", "at", "schedule the flip closer to the FOC time, and enable rescue.early_disconnect",
+			"the flip is scheduled %s after the FOC time, so the losing provider may already have disconnected the numbers", p.At.UTC.Sub(until))
 	}
 }
 
@@ -111,9 +113,11 @@ func (l *linter) leaving(foc *FOC) {
 	switch at := flip.UTC; {
 	case at.IsZero():
 	case at.Before(gone):
-		l.say("flip_before_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers do not port out until %s, but calls to them would be rejected with 404 starting %s", foc.Due, flip)
+		l.say("flip_before_leaving", where, "schedule the flip at least 10 days after the port-out",
+			"the numbers do not port out until %s, but calls to them would be rejected with SIP 404 starting at %s", foc.Due, flip)
 	case at.Before(gone.Add(goneFor)):
-		l.say("flip_soon_after_leaving", where, "schedule the flip at least 10 days after the port-out", "the numbers port out at %s, and calls from carriers with stale routing would be rejected with 404 starting %s", foc.Due, flip)
+		l.say("flip_soon_after_leaving", where, "schedule the flip at least 10 days after the port-out",
+			"the numbers port out at %s, and calls from carriers with stale routing would be rejected with SIP 404 starting at %s", foc.Due, flip)
 	}
 }
 

@@ -57,11 +57,11 @@ func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 	case o.Live.flips() && o.Live.Phase == Cancelling:
 		return fmt.Sprintf("cutover %s is being canceled; try again when that has finished", o.Live.Cutover)
 	case o.Live.flips():
-		return fmt.Sprintf("cutover %s is already %s; move or cancel it", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is already %s; move it to another time, or cancel it", o.Live.Cutover, o.Live.Phase)
 	case again && o.Live.Cutover != id:
 		return fmt.Sprintf("the numbers are still in cutover %s; reuse that cutover ID, or wait until the cutover settles", o.Live.Cutover)
 	case (p == Depart) != (o.Kind == PortOut), p.Switches() != (o.Kind == Switch):
-		return fmt.Sprintf("a cutover with purpose %s does not match an order of kind %s", p, o.Kind)
+		return fmt.Sprintf("the cutover's purpose (%s) does not match the order's kind (%s)", p, o.Kind)
 	case o.Kind == Switch:
 		return ""
 	case !slices.Contains(o.armStates(p, again), o.PortingState):
@@ -76,7 +76,7 @@ func (o *Order) mayArm(id cutover.ID, p Purpose, foc string) string {
 	case o.Cancel != nil:
 		return "cancellation of the order was requested: " + o.Cancel.Reason
 	case o.FOC != nil && o.FOC.Version != "" && o.FOC.Version != foc:
-		return fmt.Sprintf("the cutover was planned for FOC %s, but the current FOC is %s; to update it: cutoverctl reschedule %s", quote(foc), quote(o.FOC.Version), id)
+		return fmt.Sprintf("the cutover was planned for FOC %s, but the current FOC is %s; to update the cutover: cutoverctl reschedule %s", quote(foc), quote(o.FOC.Version), id)
 	}
 	return o.lacks(
 		prerequisite{p == Arrive && o.LOA == nil, "a signed LOA", "loa %s"},
@@ -189,7 +189,7 @@ func (s *stepping) flipped(ev CutoverFlipped) string {
 	case !live.flips():
 		return fmt.Sprintf("cutover %s is already %s", live.Cutover, live.Phase)
 	case ev.At.IsZero():
-		return "the flip time (at) is missing"
+		return "the flip time (the \"at\" field) is missing"
 	case live.Revision != ev.Revision:
 		return fmt.Sprintf("revision %s flipped, but the active revision is %s", ev.Revision, live.Revision)
 	}
@@ -230,7 +230,7 @@ func (s *stepping) settled() string {
 	case live.flips():
 		return fmt.Sprintf("cutover %s is %s", live.Cutover, live.Phase)
 	case live.Phase == Flipped && live.Purpose == Arrive && o.PortingState != routing.Ported && o.PortingState != routing.CPRActive:
-		return fmt.Sprintf("the order is still %s; it settles after all numbers are activated", o.PortingState)
+		return fmt.Sprintf("the order's state is still %s; the order settles after all numbers are activated", o.PortingState)
 	case live.Phase == Flipped && live.Purpose == Arrive && o.emergencyOpen():
 		s.page("order.e911_open", "order %s is not settled: %s", o.ID, o.noEmergency())
 	case live.Phase == Flipped && live.Purpose == Arrive:

@@ -59,7 +59,7 @@ func (p *Plan) checkDraft(r report) {
 		case !ok:
 			at.add("warning", quote(a.Warning)+" is not a lint finding", "use the code shown by cutoverctl lint")
 		case f.Severity == Error:
-			at.add("warning", a.Warning+" is an error, and only warnings can be accepted", "fix it instead")
+			at.add("warning", a.Warning+" is a lint error, and only lint warnings can be accepted", "fix it instead")
 		}
 		name(at, "by", a.By)
 		needText(at, "because", a.Because)
@@ -100,11 +100,11 @@ func (p *Plan) checkMode(r report) {
 		}
 	case Immediate:
 		if !p.Purpose.Switches() {
-			r.add("mode", "mode immediate is only allowed for a switch, not for a port", "use scheduled, manual or on_evidence")
+			r.add("mode", "\"immediate\" is allowed only for a cutover without a port order", "use \"scheduled\", \"manual\" or \"on_evidence\"")
 		}
 	case Manual, OnEvidence:
 		if !p.At.IsZero() {
-			r.addf("at", "remove it, or use mode scheduled", "a cutover in mode %s has no fixed flip time", p.Mode)
+			r.addf("at", "remove it, or set mode to \"scheduled\"", "a cutover whose mode is \"%s\" has no fixed flip time", p.Mode)
 		}
 		word(r, "on_close", p.OnClose)
 	}
@@ -112,7 +112,7 @@ func (p *Plan) checkMode(r report) {
 	case p.Mode == OnEvidence && p.Evidence == nil:
 		r.add("evidence", "missing", "list the signals that trigger the flip: provider_webhook, routing_number or native_ingress")
 	case p.Mode != OnEvidence && p.Evidence != nil:
-		r.addf("evidence", "remove it, or use mode on_evidence", "not allowed in mode %s", p.Mode)
+		r.addf("evidence", "remove it, or set mode to \"on_evidence\"", "not allowed when mode is \"%s\"", p.Mode)
 	case p.Evidence != nil:
 		p.Evidence.check(r.under("evidence"), p.Purpose)
 	}

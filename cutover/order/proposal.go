@@ -148,7 +148,7 @@ func Approve(p Proposal, by Person, rehearsal *Rehearsal, now time.Time, policy 
 		case rehearsal.Digest != digest:
 			return no("the plan, numbers or FOC changed after the rehearsal; rehearse again")
 		case now.Sub(rehearsal.At) > policy.RehearsalLife || rehearsal.At.After(now):
-			return no("the rehearsal at %s is more than %s old; rehearse again", rehearsal.At.UTC().Format(time.RFC3339), policy.RehearsalLife)
+			return no("the last rehearsal (%s) is more than %s old; rehearse again", rehearsal.At.UTC().Format(time.RFC3339), policy.RehearsalLife)
 		}
 		if failed := rehearsal.Failures(p.Order, p.Plan); len(failed) > 0 {
 			return no("the rehearsal failed: %s", failed[0])
@@ -188,7 +188,7 @@ func MayAct(p Proposal, by Person, approvals []Approval, now time.Time, policy P
 		case !a.By.may(Approver):
 			why = fmt.Sprintf("%s does not have the approver role", a.By.Name)
 		case a.By.Is(by.Name) || a.By.Is(p.Plan.Author):
-			why = fmt.Sprintf("%s cannot approve an action that they planned or are performing; a second person is required", a.By.Name)
+			why = fmt.Sprintf("%s planned or is performing this action, so a second person must approve it", a.By.Name)
 		default:
 			return nil
 		}
@@ -205,7 +205,7 @@ func (o Order) Edit(next Order) (Order, error) {
 	case next.Revision != o.Revision:
 		return o, &Refused{o.ID, "edit", fmt.Sprintf("another operator edited the order (it is now at version %d, not %d); reload it and try again", o.Revision, next.Revision)}
 	case o.Live != nil:
-		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first or, if it has flipped, wait for it to settle", o.Live.Cutover, o.Live.Phase)}
+		return o, &Refused{o.ID, "edit", fmt.Sprintf("cutover %s is %s; cancel it first, or wait for it to settle if it has already flipped", o.Live.Cutover, o.Live.Phase)}
 	}
 	next.Standing, next.Revision = o.Standing, o.Revision+1
 	if err := next.Check(); err != nil {
@@ -219,11 +219,11 @@ func (o Order) Edit(next Order) (Order, error) {
 func (p Plan) Edit(next Plan, author string, live *Live) (Plan, error) {
 	switch {
 	case next.ID != p.ID || next.Order != p.Order:
-		return p, &Refused{p.Order, "edit", "a plan's ID and order cannot be changed; create a new plan"}
+		return p, &Refused{p.Order, "edit", "a plan's ID and port order cannot be changed; create a new plan"}
 	case next.Revision != p.Revision:
 		return p, &Refused{p.Order, "edit", fmt.Sprintf("another operator edited the plan (it is now at version %d, not %d); reload it and try again", p.Revision, next.Revision)}
 	case live.flips() && live.Cutover == p.ID:
-		return p, &Refused{p.Order, "edit", fmt.Sprintf("cutover %s is %s; move or cancel it", p.ID, live.Phase)}
+		return p, &Refused{p.Order, "edit", fmt.Sprintf("cutover %s is %s; move it to another time, or cancel it", p.ID, live.Phase)}
 	}
 	next.Revision, next.Author = p.Revision+1, author
 	if err := next.Check(); err != nil {

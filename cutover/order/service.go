@@ -9,7 +9,7 @@ import (
 // noEmergency is why an order does not settle.
 func (o *Order) noEmergency() string {
 	return "the E911 address is not confirmed, so emergency calls may be dispatched to the wrong location; " +
-		"mark E911 confirmed, not_needed or waived: cutoverctl orders service " + string(o.ID) + " e911 confirmed"
+		"set E911 to \"confirmed\", \"not_needed\" or \"waived\": cutoverctl orders service " + string(o.ID) + " e911 confirmed"
 }
 
 // emergencyOpen says that nobody has confirmed where help is sent for numbers that came to us.

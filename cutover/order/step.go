@@ -146,13 +146,13 @@ func (s *stepping) advance(to routing.PortingState) string {
 	o := &s.o
 	switch {
 	case elsewhere[to] != "":
-		return fmt.Sprintf("%s cannot be set directly; %s", to, elsewhere[to])
+		return fmt.Sprintf("the \"%s\" state cannot be set directly; %s", to, elsewhere[to])
 	case o.alreadyPassed(to):
 		return ""
 	case o.Live.flips() && to != routing.PortedOut:
-		return fmt.Sprintf("cutover %s is %s; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically", o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("cutover %s is %s; cancel it first. Recording a rejection, jeopardy or conflict also cancels it", o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.Live != nil, to == routing.SnappedBack && o.Live != nil && o.Live.Phase != RolledBack:
-		return fmt.Sprintf("the %s state is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
+		return fmt.Sprintf("the \"%s\" state is set automatically by cutover %s, which is still %s", to, o.Live.Cutover, o.Live.Phase)
 	case to == routing.Settled && o.PortingState == routing.Ported && o.emergencyOpen():
 		return o.noEmergency()
 	case to == routing.Draft && o.Kind == PortOut:
@@ -164,7 +164,7 @@ func (s *stepping) advance(to routing.PortingState) string {
 	failed := to == routing.Submitted && o.Validation.State == Failed // most carriers validate after the submission; arming waits for it
 	if reason := o.lacks(
 		prerequisite{paper && o.LOA == nil, "a signed LOA", "loa %s"},
-		prerequisite{failed, "corrected account details after the failed validation", "account %s pending"},
+		prerequisite{failed, "corrected account details (the last validation failed)", "account %s pending"},
 	); reason != "" {
 		return reason
 	}

@@ -27,7 +27,7 @@ func (s *stepping) raise(e Exception) string {
 	case e.Kind == Rejection && !submitted:
 		return "the order has not been submitted, so it cannot be rejected"
 	case e.Kind == Rejection && o.Kind == PortOut:
-		return "this order is a port-out; to refuse it, use cutoverctl orders refuse ORDER --reason REASON, or advance it to settled"
+		return "this order is a port-out; to refuse it, use cutoverctl orders refuse ORDER --reason REASON, or advance it to the \"settled\" state"
 	case e.Kind == Rejection && (o.PortingState == routing.Released || o.PortingState == routing.CPRScheduled):
 		return "the losing RespOrg has already released the numbers; to stop the cutover, use cutoverctl orders jeopardy ORDER --reason TEXT"
 	}
@@ -55,7 +55,7 @@ func (s *stepping) lift(ev ExceptionCleared) string {
 	case strings.TrimSpace(ev.Reason) == "":
 		return "the reason is missing; describe what changed with --reason"
 	case ev.Kind == ConflictOf && ev.Side != Losing && s.now.Before(o.Exceptions[i].Since.Add(conflictTimer)):
-		return fmt.Sprintf("only the losing provider can clear this conflict before %s; if they have cleared it, add --side losing",
+		return fmt.Sprintf("until %s, only the losing provider can clear this conflict; if the provider has cleared it, add --side losing",
 			o.Exceptions[i].Since.Add(conflictTimer).UTC().Format(time.RFC3339))
 	}
 	s.drop(ev.Kind)

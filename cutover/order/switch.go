@@ -30,13 +30,13 @@ func NewSwitch(id ID, numbers Numbers, to routing.RoutingAuthority, customer rou
 func (o *Order) checkSwitch(r report) {
 	needText(r, "note", o.Note)
 	if n := len(o.Numbers); n == 0 || n > MaxNumbers {
-		r.addf("numbers", "split a longer list into several switches", "got %d numbers, but a switch must have 1 to %d", n, MaxNumbers)
+		r.addf("numbers", "split a longer list across several cutovers", "got %d numbers, but a switch must have 1 to %d", n, MaxNumbers)
 	}
 	if !slices.IsSorted(o.Numbers) || slices.ContainsFunc(o.Numbers, func(n routing.PublicNumber) bool { return !n.Valid() }) {
 		r.add("numbers", "not a sorted list of E.164 numbers", "plan the switch again")
 	}
 	if o.PortingState != routing.NoPort {
-		r.add("porting_state", "not allowed in a switch", "plan the switch again")
+		r.add("porting_state", "not allowed in a cutover without a port order", "plan the switch again")
 	}
 	o.Standing.check(r)
 }

@@ -76,7 +76,7 @@ func (p *Plan) checkWatch(r report) {
 	}
 	switch within := auto.Within; {
 	case within < Span(time.Minute) || within.Duration() > p.Watch.Length():
-		at.addf("within", "use a duration between 1m and watch.for", "%s is out of range; the new side is monitored for %s", within, p.Watch.Length())
+		at.addf("within", "use a duration between 1m and the value of watch.for", "%s is out of range; monitoring after the flip lasts %s", within, p.Watch.Length())
 	case p.Rollback.Within > 0 && within > p.Rollback.Within:
 		at.addf("within", "shorten it, or increase rollback.within", "%s is longer than rollback.within (%s)", within, p.Rollback.Within)
 	}
@@ -93,10 +93,10 @@ func (p *Plan) checkByCarrier(r report) {
 		r.add("", "test calls through a carrier require test numbers", "set watch.test_numbers")
 	}
 	if by.Pace() < leastEvery || by.Pace() > p.Watch.Length() {
-		r.addf("every", "use a duration between 10s and watch.for", "%s is out of range", by.Every)
+		r.addf("every", "use a duration between 10s and the value of watch.for", "%s is out of range", by.Every)
 	}
 	if by.PageAfter < 0 || by.PageAfter.Duration() > p.Watch.Length() {
-		r.addf("page_after", "use a duration no longer than watch.for", "%s is out of range; the new side is monitored for %s", by.PageAfter, p.Watch.Length())
+		r.addf("page_after", "use a duration no longer than the value of watch.for", "%s is out of range; monitoring after the flip lasts %s", by.PageAfter, p.Watch.Length())
 	}
 }
 

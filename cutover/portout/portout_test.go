@@ -175,7 +175,7 @@ func TestCheck(t *testing.T) {
 	for want, change := range map[string]func(*Request){
 		"carrier: missing":                        func(r *Request) { r.Carrier = "" },
 		"request: \"a b\"":                        func(r *Request) { r.ID = "a b" },
-		"until: missing":                          func(r *Request) { r.Until = order.Wall{} },
+		"until: the response deadline is missing": func(r *Request) { r.Until = order.Wall{} },
 		"must be later than the time the request": func(r *Request) { r.Until.UTC = came },
 		"more than 60 days after":                 func(r *Request) { r.Until.UTC = came.AddDate(1, 0, 0) },
 	} {

@@ -106,11 +106,11 @@ func (r *Request) Check() error {
 	name("support_key", r.Key, false)
 	switch until := r.Until.UTC; {
 	case until.IsZero():
-		wrong = append(wrong, fmt.Errorf("until: missing; there is no default response deadline for %s, so enter a deadline with a time zone", r.Carrier))
+		wrong = append(wrong, fmt.Errorf("until: the response deadline is missing, and %s has no default; enter a deadline with a time zone", r.Carrier))
 	case !until.After(r.Received):
-		wrong = append(wrong, fmt.Errorf("until: %s must be later than the time the request was received (%s)", r.Until, r.Received.UTC().Format(time.RFC3339)))
+		wrong = append(wrong, fmt.Errorf("until: the deadline (%s) must be later than the time the request was received (%s)", r.Until, r.Received.UTC().Format(time.RFC3339)))
 	case until.Sub(r.Received) > maxSilence:
-		wrong = append(wrong, fmt.Errorf("until: %s is more than 60 days after the request; check the year", r.Until))
+		wrong = append(wrong, fmt.Errorf("until: the deadline (%s) is more than 60 days after the request; check the year", r.Until))
 	}
 	return errors.Join(wrong...)
 }
@@ -170,7 +170,7 @@ func (r Request) Release(by order.Person, text string, now time.Time, policy ord
 		r.Proposed, r.ProposedWith = &said, policy.Credential(by.Name)
 		return r, nil
 	case first.By.Role != order.Approver && by.Role != order.Approver:
-		return r, fmt.Errorf("neither %s nor %s has the approver role; ask an approver to confirm the release", first.By.Name, by.Name)
+		return r, fmt.Errorf("neither %s nor %s has the approver role; ask an approver to confirm the release of the numbers", first.By.Name, by.Name)
 	}
 	r.Answer = &Answer{Release: true, Text: text, Word: said}
 	if first != nil {

@@ -164,7 +164,7 @@ func (j *Journal) tail(r *reader, found *Found) error {
 		}
 	}
 	if !torn(rest, r.at, j.nonce) {
-		return &CorruptError{j.path(), r.at, "checksum mismatch in the last entry; it was modified, not truncated"}
+		return &CorruptError{j.path(), r.at, "checksum mismatch in the last entry; the entry is complete, so it was modified after it was written"}
 	}
 	if err := j.file.Truncate(r.at); err != nil {
 		return err

@@ -22,9 +22,9 @@ cutover_cancelled {"revision":"r2","cancels":"r1"} ->
 	write armed -> foc_confirmed -> conflict
 	tell cutover.cancelled: cutover c-1 is canceled
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: the order is in state conflict, but arming a port_in requires foc_confirmed; once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT
+	refused: cannot arm order o-1: the order's state is conflict, but a cutover with purpose "port_in" can be armed only in state foc_confirmed; once it is resolved, clear it: cutoverctl orders clear o-1 jeopardy --reason TEXT
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
-	refused: cannot clear an exception on order o-1: only the losing provider can clear this conflict before 2026-03-02T21:00:00Z; if they have cleared it, add --side losing
+	refused: cannot clear an exception on order o-1: until 2026-03-02T21:00:00Z, only the losing provider can clear this conflict; if the provider has cleared it, add --side losing
 now 2026-03-02T21:00:00Z
 exception_cleared {"kind":"conflict","side":"gaining","reason":"sorted out"} ->
 	porting_state=jeopardy foc=v1 open=jeopardy
@@ -41,7 +41,7 @@ exception_raised {"exception":{"kind":"rejected","reason":"wrong PIN"}} ->
 	write foc_confirmed -> rejected
 	page order.rejected: order o-1: rejected: wrong PIN
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: the order is in state rejected, but arming a port_in requires foc_confirmed; correct the order and resubmit it: cutoverctl orders submit o-1
+	refused: cannot arm order o-1: the order's state is rejected, but a cutover with purpose "port_in" can be armed only in state foc_confirmed; correct the order and resubmit it: cutoverctl orders submit o-1
 exception_cleared {"kind":"rejected","reason":"right PIN"} ->
 	refused: cannot clear an exception on order o-1: to clear a rejection, correct the order and resubmit it with cutoverctl orders submit
 advanced {"to":"submitted"} ->

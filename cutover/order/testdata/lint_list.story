@@ -22,7 +22,7 @@ lint ->
 	warning billing_number_left_behind (billing_number): This full port does not include the BTN (1: +12025550199). Add the BTN to the order, or accept this warning if it is not a working number
 order scope="partial"
 lint ->
-	warning siblings_stay (north): Some of the customer's numbers stay with north (2: +12025550103, +12025550104). Confirm with the losing provider that they stay in service
+	warning siblings_stay (north): Some of the customer's numbers stay with north (2: +12025550103, +12025550104). Confirm with the losing provider that those numbers stay in service
 # A block with a hole.
 order numbers=["+12025550100 - +12025550147","+12025550149 - +12025550199"]
 order billing_number=null

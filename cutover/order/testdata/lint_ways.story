@@ -8,15 +8,15 @@ lint ->
 edge all legacy=2/2 speakops=1/1
 route legacy-main target=pstn_same_tn
 lint ->
-	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
 plan rollback=null
 lint ->
-	warning no_way_back (legacy-main): A pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
-	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
+	warning no_way_back (legacy-main): A pstn_same_tn route stops working once the port activates, so rollback and fallback are not possible. Give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
+	warning no_rollback_plan (rollback): The plan does not specify when to roll back or who makes that decision. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
 plan rescue={"early_disconnect":true,"fallback_after_cut":true}
 lint ->
-	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX) or use a direct_sip legacy route
-	warning no_rollback_plan (rollback): The plan does not say when to roll back or who decides. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
+	error legacy_target_unsafe (legacy-main): The plan needs the legacy side after the flip, but a pstn_same_tn route would loop those calls back to the edge. Plan without a rollback, or give each number a legacy_destination (a shadow number or the SIP URI of its PBX), or use a direct_sip legacy route
+	warning no_rollback_plan (rollback): The plan does not specify when to roll back or who makes that decision. Plan again with --rollback-when and --rollback-by, or set rollback.when and rollback.by in the plan file
 	warning no_rescue_route (legacy-main): The plan enables rescue (retrying failed calls on the other side), but this route does not allow it. Enable rescue on the route, or disable it in the plan
 	warning no_rescue_route (speakops-main): The plan enables rescue (retrying failed calls on the other side), but this route does not allow it. Enable rescue on the route, or disable it in the plan
 route legacy-main target=direct_sip rescue

@@ -14,7 +14,7 @@ cutover_cancelled {"revision":"r2","cancels":"r1"} ->
 	write armed -> foc_confirmed
 	tell cutover.cancelled: cutover c-1 is canceled
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: the cutover was planned for FOC "v1", but the current FOC is "v2"; to update it: cutoverctl reschedule c-1
+	refused: cannot arm order o-1: the cutover was planned for FOC "v1", but the current FOC is "v2"; to update the cutover: cutoverctl reschedule c-1
 arm_started {"cutover":"c-1","revision":"r3","purpose":"port_in","foc":"v2"} ->
 	porting_state=foc_confirmed foc=v2 c-1=arming
 account_checked {"state":"failed","detail":"PIN"} ->

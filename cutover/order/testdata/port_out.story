@@ -10,14 +10,14 @@ foc_received {"foc":{"version":"v1","due":"2026-03-03T11:00 America/Chicago"}} -
 	porting_state=port_out_pending foc=v1
 	tell order.foc: order o-1: FOC v1 received for 2026-03-03 11:00 America/Chicago (17:00Z)
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: a cutover with purpose port_in does not match an order of kind port_out
+	refused: cannot arm order o-1: the cutover's purpose (port_in) does not match the order's kind (port_out)
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_out","foc":"v1"} ->
 	porting_state=port_out_pending foc=v1 c-1=arming
 arm_committed {"revision":"r1"} ->
 	porting_state=port_out_pending foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 advanced {"to":"settled"} ->
-	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically
+	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first. Recording a rejection, jeopardy or conflict also cancels it
 advanced {"to":"ported_out"} ->
 	porting_state=ported_out foc=v1 c-1=armed
 	write port_out_pending -> ported_out

@@ -26,7 +26,7 @@ cutover_cancelled {"revision":"r3","cancels":"r2"} ->
 	porting_state=snapback_pending foc=v1 c-1=flipped
 	tell cutover.cancelled: cutover c-1 is canceled
 cutover_settled ->
-	refused: cannot settle order o-1: the order is still snapback_pending; it settles after all numbers are activated
+	refused: cannot settle order o-1: the order's state is still snapback_pending; the order settles after all numbers are activated
 arm_started {"cutover":"c-1","revision":"r4","purpose":"snapback"} ->
 	porting_state=snapback_pending foc=v1 c-1=arming
 arm_failed {"revision":"r4","reason":"edge e2 refused"} ->

@@ -5,7 +5,7 @@ snapback_asked {"by":"anna","reason":"wrong number ported"} ->
 	write ported -> snapback_pending
 	page order.snapback: order o-1 is snapping back to north: wrong number ported (anna)
 advanced {"to":"snapped_back"} ->
-	refused: cannot advance order o-1: the snapped_back state is set automatically by cutover c-1, which is still flipped
+	refused: cannot advance order o-1: the "snapped_back" state is set automatically by cutover c-1, which is still flipped
 arm_started {"cutover":"c-1","revision":"r2","purpose":"snapback"} ->
 	porting_state=snapback_pending foc=v1 c-1=arming
 arm_committed {"revision":"r2"} ->

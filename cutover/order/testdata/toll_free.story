@@ -28,7 +28,7 @@ advanced {"to":"released"} ->
 	write roc_submitted -> released
 	tell order.released: order o-1 is released
 arm_started {"cutover":"c-1","revision":"r1","purpose":"port_in","foc":"v1"} ->
-	refused: cannot arm order o-1: the order is in state released, but arming a port_in requires cpr_scheduled; once the routing record is scheduled, run: cutoverctl orders advance o-1 cpr_scheduled
+	refused: cannot arm order o-1: the order's state is released, but a cutover with purpose "port_in" can be armed only in state cpr_scheduled; once the toll-free routing record (CPR) is scheduled, run: cutoverctl orders advance o-1 cpr_scheduled
 advanced {"to":"cpr_scheduled"} ->
 	porting_state=cpr_scheduled foc=v1
 	write released -> cpr_scheduled
@@ -39,7 +39,7 @@ arm_committed {"revision":"r1"} ->
 	porting_state=cpr_scheduled foc=v1 c-1=armed
 	tell cutover.armed: cutover c-1 is armed
 advanced {"to":"released"} ->
-	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first, or record a rejection, jeopardy or conflict, which cancels it automatically
+	refused: cannot advance order o-1: cutover c-1 is armed; cancel it first. Recording a rejection, jeopardy or conflict also cancels it
 exception_raised {"exception":{"kind":"jeopardy","reason":"record not loaded"}} ->
 	porting_state=cpr_scheduled foc=v1 open=jeopardy c-1=cancelling
 	cancel c-1 because jeopardy: record not loaded
