@@ -110,7 +110,7 @@ func drawChanged(p *paper, x *admin.Changed) {
 		}
 		p.line("%s", p.in(wary, "  "+m.Edge+": "+last+" "+m.Because))
 		if m.Because == "" {
-			p.line("    If it is permanently stopped, run: %s", p.in(plain, cutover.MemberID(m.Edge).OffCommand()))
+			p.line("    If that edge is permanently stopped, run: %s", p.in(plain, cutover.MemberID(m.Edge).OffCommand()))
 		}
 	}
 	if x.Replicas != "" {

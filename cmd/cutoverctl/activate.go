@@ -18,7 +18,7 @@ func (c *activateCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "Ask the carrier to activate the numbers of "+c.Cutover+"? This cannot be undone."); err != nil {
+	if err := d.sure(c.Yes, "Ask the carrier to activate the numbers in cutover "+c.Cutover+"? This cannot be undone."); err != nil {
 		return err
 	}
 	a, err := edge.Activate(ctx, c.Cutover, admin.Activating{At: c.At})

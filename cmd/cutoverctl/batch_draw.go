@@ -93,6 +93,6 @@ func drawReport(p *paper, report *admin.BatchReport) {
 		waiting = []string{"--all"}
 	}
 	if len(waiting) > 0 {
-		drawNext(p, []admin.Next{{Command: "cutoverctl approve " + strings.Join(waiting, " "), For: "approve and arm; a second person must run this command (--as PROFILE)"}})
+		drawNext(p, []admin.Next{{Command: "cutoverctl approve " + strings.Join(waiting, " "), For: "approve and arm; a second person must run this command (with --as PROFILE)"}})
 	}
 }

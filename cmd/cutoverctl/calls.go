@@ -15,18 +15,18 @@ import (
 type callsCmd struct {
 	Number  string `short:"n" placeholder:"NUMBER" help:"Filter by called or calling number: a full E.164 number, or its last digits."`
 	Trunk   string `placeholder:"TRUNK" help:"Filter by inbound trunk."`
-	Side    string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Filter by the side that the call was routed to: legacy, speakops or none."`
+	Side    string `enum:"legacy,speakops,none," default:"" placeholder:"SIDE" help:"Filter by where the call was routed: legacy, speakops or none."`
 	Gateway string `placeholder:"GATEWAY" help:"Filter by the gateway that answered or was tried last."`
 	Route   string `placeholder:"ROUTE" help:"Filter by outbound route."`
 	Code    string `placeholder:"CODE" help:"Filter by final SIP response, such as 486 or 4xx."`
 	Because string `placeholder:"WORD" help:"Filter by routing reason, as shown in the REASON column."`
 	Outcome string `placeholder:"WORD" help:"Filter by call outcome, such as gateways_failed."`
-	State   string `placeholder:"STATE" enum:"open,answered,ended,failed,refused," default:"" help:"Filter by state: open, answered, ended, failed or refused."`
+	State   string `placeholder:"STATE" enum:"open,answered,ended,failed,refused," default:"" help:"Filter by call state: open, answered, ended, failed or refused."`
 	Failed  bool   `short:"x" help:"Show only failed and refused calls."`
 	Test    bool   `help:"Show only calls from test trunks."`
 	Since   moment `placeholder:"TIME" help:"Show calls that started at or after this time: an RFC 3339 timestamp, or an age such as 10m."`
 	Until   moment `placeholder:"TIME" help:"Show calls that started before this time."`
-	Limit   int    `default:"100" placeholder:"N" help:"Show at most the N most recent calls (default: ${default})."`
+	Limit   int    `default:"100" placeholder:"N" help:"Maximum number of recent calls to show (default: ${default})."`
 	After   string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 	Follow  bool   `short:"f" help:"Stream new calls until interrupted."`
 	filterFlag

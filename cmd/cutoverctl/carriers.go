@@ -13,12 +13,12 @@ import (
 )
 
 type carriersCmd struct {
-	Check carriersCheckCmd `cmd:"" help:"Check that the credentials work, orders can be read and webhooks are set up. Changes nothing."`
+	Check carriersCheckCmd `cmd:"" help:"Test a carrier account's credentials, order access and webhook setup. Changes nothing."`
 }
 
 type carriersCheckCmd struct {
 	Carrier string `arg:"" optional:"" placeholder:"CARRIER" help:"Account name from carriers.accounts (default: all accounts)."`
-	Report  string `type:"path" placeholder:"FILE" help:"Also write a file to attach to a bug report. It omits credentials, order IDs, numbers and customer data."`
+	Report  string `type:"path" placeholder:"FILE" help:"Also save the results to a file that you can attach to a bug report. The file omits credentials, order IDs, numbers and customer data."`
 }
 
 // Help implements kong.HelpProvider.

@@ -78,7 +78,7 @@ func (s *settings) check(name string) error {
 	for i, e := range s.Edges {
 		switch {
 		case e.Name == "" || e.URL == "":
-			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: name and url are required", name, i))
+			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: the name and url keys are required", name, i))
 		case seen[e.Name]:
 			wrong = append(wrong, fmt.Errorf("%s: edges[%d]: duplicate name %s; each edge needs a unique name", name, i, e.Name))
 		}

@@ -100,7 +100,7 @@ func drawReview(p *paper, r *admin.PortOutReview) {
 	}
 	p.table([]string{"FIELD", "SUBMITTED", "RESULT"}, rows)
 	if r.Customer == "" {
-		p.line("%s", p.in(wary, "The request was not checked against a customer record, because the requested numbers do not share one customer_assignment."))
+		p.line("%s", p.in(wary, "The request was not checked against a customer record, because the requested numbers do not all belong to the same customer (customer_assignment)."))
 	} else if slices.ContainsFunc(r.Fields, func(f admin.PortOutField) bool { return f.Result == "not_on_file" }) {
 		p.line("%s", p.in(faint, printable(fmt.Sprintf("To add the missing fields: cutoverctl customers set %q", r.Customer))))
 	}

@@ -114,7 +114,7 @@ func TestReplace(t *testing.T) {
 		}
 	}
 	f.anew = true
-	refused("both run", "is still running with its registered data directory")
+	refused("both run", "is still running with its original data directory")
 	f.anew, f.missing = false, true
 	refused("there is no new one", "start the edge with its new data directory first")
 	f.anew = true

@@ -30,7 +30,7 @@ func (c *replaceCmd) Run(ctx context.Context, d *desk) error {
 	}
 	question := fmt.Sprintf("Re-register %s? Its old data directory must never be used again, and no other process may run as %s.", c.Edge, c.Edge)
 	if last {
-		question = fmt.Sprintf("Re-register %s as the only edge? You must never reuse the old data directory of any edge that used this Redis, including this edge.", c.Edge)
+		question = fmt.Sprintf("Re-register %s as the only edge? Afterward, never start any of this fleet's edges, including this one, with its old data directory.", c.Edge)
 	}
 	if err := d.sure(c.Yes, question); err != nil {
 		return err
@@ -79,7 +79,7 @@ type stillRuns struct {
 }
 
 func (e stillRuns) Error() string {
-	return fmt.Sprintf("%s is still running with its registered data directory, so it cannot be replaced; if two edges share an edge.id, give each a unique ID", e.name)
+	return fmt.Sprintf("%s is still running with its original data directory, so it cannot be replaced; if two edges share an edge.id, give each a unique ID", e.name)
 }
 
 // lost is the identity that was lost. last says that the fleet has no other live member.

@@ -22,15 +22,15 @@ const emergencyTimeout = 4 * time.Second
 type emergencyCmd struct {
 	Targets []string `arg:"" optional:"" name:"target" placeholder:"CUTOVER|NUMBER" help:"Cutovers, phone numbers or ranges. Omit them to list the active emergency switches."`
 	To      string   `xor:"action" placeholder:"SIDE" help:"Side to route calls to: legacy or speakops."`
-	For     string   `default:"1h" placeholder:"DURATION" help:"How long the switch lasts, up to 24h (default: ${default})."`
-	End     bool     `xor:"action" help:"End the emergency switch for these cutovers or numbers."`
+	For     string   `default:"1h" placeholder:"DURATION" help:"How long the emergency routing lasts, up to 24h (default: ${default})."`
+	End     bool     `xor:"action" help:"Turn off the emergency switch for these cutovers or numbers."`
 	Reason  string   `placeholder:"REASON" help:"Reason to include in the alert and the journal. Required."`
 	Yes     bool     `short:"y" hidden:"" help:"Has no effect; this command never prompts."`
 }
 
 // Help implements kong.HelpProvider.
 func (emergencyCmd) Help() string {
-	return `Use this when a rollback is not possible, for example because Redis or an edge is down. It needs no approval.
+	return `Use this command when a rollback is not possible, for example because Redis or an edge is down. No approval is required.
 The request goes to every edge in your configuration file, and each edge forwards it to its peers.
 The on-call engineer is paged. An emergency switch expires automatically, so follow up with a rollback.
 Exits with status 3 if an edge was not reached.
@@ -137,7 +137,7 @@ func sendEverywhere(ctx context.Context, d *desk, request admin.EmergencyRequest
 
 func drawEmergency(p *paper, r *admin.EmergencyResult) {
 	if sw := &r.Switch; sw.To == "none" {
-		p.line("Emergency switch ended for %s.", count(sw.Count, "number"))
+		p.line("Emergency routing ended for %s.", count(sw.Count, "number"))
 	} else {
 		p.line("Calls to %s go to %s until %s.", count(sw.Count, "number"), p.in(bold, sw.To), instant(sw.Until.Truncate(time.Second)))
 	}

@@ -55,7 +55,7 @@ func (c *evidenceCmd) Run(ctx context.Context, d *desk) error {
 
 func drawNetworks(p *paper, cutover string, all []admin.Network, from time.Time) {
 	if len(all) == 0 {
-		p.line("No calls with an identifiable network path have arrived since the cutover was armed. Calls on trunks with trust.test_override are not counted.")
+		p.line("Since the cutover was armed, no call has arrived whose network path could be identified. Calls on trunks with trust.test_override are not counted.")
 		return
 	}
 	var rows [][]any

@@ -25,9 +25,9 @@ type explainCmd struct {
 	At     moment `placeholder:"TIME" help:"Evaluate the call at this time: an RFC 3339 timestamp, or an offset such as +90m or -10s (default: now)."`
 	Trunk  string `placeholder:"TRUNK" help:"Inbound trunk of the call."`
 	Caller string `placeholder:"NUMBER" help:"Calling number."`
-	Forced string `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Simulate a test override to legacy or speakops."`
+	Forced string `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Simulate a test call that is forced to legacy or speakops."`
 	PSAP   bool   `name:"psap" help:"Treat the call as an emergency (PSAP) callback."`
-	File   string `type:"existingfile" placeholder:"FILE" help:"Explain each call in a CSV file (header: number, trunk, caller, at) or in decision records (.jsonl), and report changed routing."`
+	File   string `type:"existingfile" placeholder:"FILE" help:"Explain each call in a CSV file (header: number,trunk,caller,at) or a decision record file (.jsonl), and report routing changes."`
 }
 
 // Run asks the edge's own Decide, for one call or a file of them.
@@ -57,7 +57,7 @@ var revisionPrefix = regexp.MustCompile(`^revision \d+: `)
 
 func drawExplanation(p *paper, x *admin.Explanation) {
 	p.line("%s  %s", p.in(bold, orElse(x.PublicNumber, "(no number)")), p.in(shadeOf(x.Kind), x.Decision))
-	p.line("%s", p.in(faint, fmt.Sprintf("evaluated on %s at %s (clock error %s)", x.Edge, instant(x.At), seconds(x.ClockError))))
+	p.line("%s", p.in(faint, fmt.Sprintf("evaluated on %s at %s (clock uncertainty %s)", x.Edge, instant(x.At), seconds(x.ClockError))))
 	p.line("")
 	for _, s := range x.Steps {
 		if s.Rule == "timeline" {
@@ -185,7 +185,7 @@ func drawExplained(p *paper, all []explained) {
 	}
 	if since > 0 {
 		p.line("%s of %d would be routed differently because the number's record changed after the call. "+
-			"To route each call with the data it had at the time, run cutoverctl replay FILE", count(since, "call"), len(all))
+			"To use the records as they were at the time of each call, run cutoverctl replay FILE", count(since, "call"), len(all))
 	}
 }
 
@@ -263,7 +263,7 @@ func readCallTable(f io.Reader, name string, warnings io.Writer) (all []recorded
 					return fmt.Errorf("%s:%d: at: %w", name, line, err)
 				}
 			case column != "":
-				return fmt.Errorf("%s: unknown column %.40q; valid columns are number, trunk, caller and at", name, names[i])
+				return fmt.Errorf("%s: unknown column %.40q; valid columns are \"number\", \"trunk\", \"caller\" and \"at\"", name, names[i])
 			case value != "":
 				return fmt.Errorf("%s:%d: column %d has the value %.40q but no heading; add one of these headings: number, trunk, caller, at", name, line, i+1, value)
 			}

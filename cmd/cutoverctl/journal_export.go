@@ -52,7 +52,7 @@ func (c *journalExportCmd) Run(ctx context.Context, d *desk) (err error) {
 		return err
 	}
 	if c.File != "" && !d.JSON {
-		fmt.Fprintf(d.Err, "%s: exported %d entries and %s. To audit them: sipedge audit %s RECORDS...\n", c.File, entries, count(lists, "number list"), c.File)
+		fmt.Fprintf(d.Err, "%s: exported %d entries and %s. To run an audit: sipedge audit %s RECORDS...\n", c.File, entries, count(lists, "number list"), c.File)
 	}
 	return nil
 }

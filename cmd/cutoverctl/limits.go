@@ -9,7 +9,7 @@ import (
 )
 
 type limitsCmd struct {
-	Offenders int `default:"5" placeholder:"N" help:"Show the N busiest and the N most recent unknown sources (default: ${default})."`
+	Offenders int `default:"5" placeholder:"N" help:"Number of unknown sources to show: the N busiest plus the N most recent (default: ${default})."`
 	listFlags
 }
 
@@ -53,7 +53,7 @@ func (c *limitsCmd) Run(ctx context.Context, d *desk) error {
 		}
 		callers := slices.DeleteFunc(slices.Clone(offenders), func(o admin.Offender) bool { return o.Trunk == "" })
 		if len(callers) > 0 {
-			p.line("%s", p.in(bold, "These unknown sources attempted calls. If one is your carrier, copy its line below into the trunks section of the edge configuration:"))
+			p.line("%s", p.in(bold, "These unknown sources attempted calls. If one is your carrier, copy its entry below into the trunks section of the edge configuration:"))
 		}
 		for _, o := range callers {
 			p.line("  %s", p.in(plain, o.Trunk))

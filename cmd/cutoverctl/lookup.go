@@ -16,7 +16,7 @@ const confirmAbove = 10
 
 type lookupCmd struct {
 	Numbers []string `arg:"" placeholder:"NUMBER" help:"Up to 10,000 numbers, such as +12025550100 or the range \"+12025550110 - +12025550119\"."`
-	Source  string   `placeholder:"NAME" help:"Query only this source from lookups.sources (default: the first that responds)."`
+	Source  string   `placeholder:"NAME" help:"Lookup source to query, from lookups.sources (default: the first source that responds)."`
 	Country string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 	Write   bool     `help:"Save the results, such as the LRN and carrier, in the number records. Never changes routing."`
 	DryRun  bool     `help:"Count the lookups without running them."`

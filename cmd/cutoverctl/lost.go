@@ -11,7 +11,7 @@ import (
 
 type numbersLostCmd struct {
 	Limit int    `default:"1000" placeholder:"N" help:"Show at most N records (default: ${default}). The total includes records not shown."`
-	Rows  bool   `help:"Print JSON Lines as input for the sipedge numbers reapply command. Use this if no edge has redis.writer set."`
+	Rows  bool   `help:"Print JSON Lines as input for the sipedge numbers reapply command. Use this flag if redis.writer is not configured on any edge."`
 	After string `placeholder:"CURSOR" help:"Show the next page, starting after this cursor."`
 	filterFlag
 }
@@ -42,7 +42,7 @@ func (c *numbersLostCmd) Run(ctx context.Context, d *desk) error {
 		}
 		p.table([]string{"NUMBER", "AUTHORITY", "STATE", "CUSTOMER", "WRITTEN"}, rows)
 		p.nextPage(page.Paging)
-		p.line("%s missing from Redis and served from memory. To restore missing records: cutoverctl numbers reapply", count(page.Count, "record"))
+		p.line("Redis is missing %s, which this edge still serves from memory. To restore missing records: cutoverctl numbers reapply", count(page.Count, "record"))
 	})
 }
 
@@ -71,7 +71,7 @@ func (c *numbersLostCmd) rows(d *desk, all []admin.LostRecord) error {
 		}
 	}
 	if deleted > 0 {
-		fmt.Fprintf(d.Err, "%s omitted; delete those numbers manually, or run cutoverctl numbers reapply on an edge with redis.writer\n", count(deleted, "deletion"))
+		fmt.Fprintf(d.Err, "%s omitted from the output; delete those numbers manually, or run cutoverctl numbers reapply on an edge that has redis.writer set\n", count(deleted, "deletion"))
 	}
 	return nil
 }

@@ -50,7 +50,7 @@ type commands struct {
 	History  historyCmd  `cmd:"" help:"Show a number's change history and port orders."`
 	Explain  explainCmd  `cmd:"" help:"Explain how a call would be routed and why."`
 	Numbers  numbersCmd  `cmd:"" help:"View and edit number records."`
-	Lookup   lookupCmd   `cmd:"" help:"Look up the LRN, carrier and last port of numbers."`
+	Lookup   lookupCmd   `cmd:"" help:"Look up the LRN, carrier and last port date of numbers."`
 	Override overrideCmd `cmd:"" help:"Temporarily reroute or block calls to a number."`
 	LogLevel logLevelCmd `cmd:"" help:"Show or set the edge's log level."`
 	Calls    callsCmd    `cmd:"" help:"List recent calls with their routing and outcome."`
@@ -69,25 +69,25 @@ type commands struct {
 	Evidence   evidenceCmd   `cmd:"" group:"Cutovers" help:"Show which networks still route calls through the losing provider."`
 	Lint       lintCmd       `cmd:"" group:"Cutovers" help:"Check a cutover for errors and warnings that block arming."`
 	Rehearse   rehearseCmd   `cmd:"" group:"Cutovers" help:"Rehearse cutovers on every edge, with test calls to legacy and SpeakOps."`
-	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Switch numbers to speakops or legacy without a port order."`
+	Switch     switchCmd     `cmd:"" group:"Cutovers" help:"Move numbers to SpeakOps or the legacy provider without a port order."`
 	Request    requestCmd    `cmd:"" group:"Cutovers" help:"Lint and rehearse cutovers, then request approval to arm them."`
 	Approve    approveCmd    `cmd:"" group:"Cutovers" help:"Approve another operator's cutovers, and arm them if arming was requested."`
 	Arm        armCmd        `cmd:"" group:"Cutovers" help:"Arm approved cutovers so that they flip as planned."`
-	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Move armed cutovers to another time within their window."`
+	Move       moveCmd       `cmd:"" group:"Cutovers" help:"Change the flip time of armed cutovers within their existing window."`
 	Reschedule rescheduleCmd `cmd:"" group:"Cutovers" help:"Set a new time and window for cutovers, and request approval again."`
 	Hold       holdCmd       `cmd:"" group:"Cutovers" help:"Postpone the flips of armed cutovers. Approvals stay valid."`
-	Resume     resumeCmd     `cmd:"" group:"Cutovers" help:"Resume held cutovers (default: all of them)."`
+	Resume     resumeCmd     `cmd:"" group:"Cutovers" help:"Resume cutovers that were postponed with the hold command (default: all)."`
 	Cancel     cancelCmd     `cmd:"" group:"Cutovers" help:"Cancel armed cutovers."`
 	Activate   activateCmd   `cmd:"" group:"Cutovers" help:"Ask the carrier to activate a cutover's numbers. The cutover flips on activation."`
 	Flip       flipCmd       `cmd:"" group:"Cutovers" help:"Flip armed cutovers now."`
-	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Route calls back to the previous side. Requires approval."`
+	Rollback   rollbackCmd   `cmd:"" group:"Cutovers" help:"Undo a flip and route calls as they were before it. Requires approval."`
 	Emergency  emergencyCmd  `cmd:"" group:"Cutovers" help:"Route calls to legacy or SpeakOps immediately, even while Redis or an edge is down."`
 	Store      storeCmd      `cmd:"" group:"Cutovers" help:"Show or initialize the cutover state in Redis."`
 	Journal    journalCmd    `cmd:"" group:"Cutovers" help:"List, verify or export the audit journal."`
 	Notes      notesCmd      `cmd:"" group:"Cutovers" help:"Add a note to a cutover, or list its notes."`
 	Links      linksCmd      `cmd:"" group:"Cutovers" help:"Manage read-only links for viewing a cutover without a token."`
 	Backup     backupCmd     `cmd:"" group:"Cutovers" help:"Back up numbers, orders, cutovers and the journal to a file."`
-	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Restore from a backup after Redis and the edges lose data."`
+	Restore    restoreCmd    `cmd:"" group:"Cutovers" help:"Restore from a backup after data loss in Redis and on the edges."`
 
 	Manual     manualCmd                 `cmd:"" help:"Print, search or list manual pages."`
 	Completion kongcompletion.Completion `cmd:"" help:"Set up tab completion for bash, zsh or fish."`
@@ -96,7 +96,7 @@ type commands struct {
 
 func newCommands() *commands { return &commands{Orders: ordersCmd{Plugins: eventPlugins()}} }
 
-const description = `Manage number ports, cutovers and call routing on sipedge edges.
+const description = `Manage number porting, cutovers and call routing on sipedge edges.
 
 Select an edge with --edge or CUTOVERCTL_EDGE, as https://host:port or by its name in the configuration file
 (--config, CUTOVERCTL_CONFIG, or cutoverctl.yaml in your user configuration directory):

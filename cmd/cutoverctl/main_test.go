@@ -225,7 +225,7 @@ func TestEdgesOfTheConfiguration(t *testing.T) {
 		"edges: [ { name: one, url: x, token: " + viewer + " } ]": "readable by other users",
 		"edge: []":                 "unknown key edge",
 		"default: none":            "none is not listed under edges",
-		"edges: [ { name: one } ]": "name and url are required",
+		"edges: [ { name: one } ]": "the name and url keys are required",
 		"edges: [ { name: a, url: x }, { name: a, url: y } ]": "duplicate name",
 	} {
 		write(0o644, text)

@@ -23,8 +23,8 @@ type numbersCmd struct {
 	Approve  numbersApproveCmd  `cmd:"" help:"Approve and apply a change requested by another operator."`
 	Withdraw numbersWithdrawCmd `cmd:"" help:"Withdraw or decline a requested change."`
 
-	Lost    numbersLostCmd    `cmd:"" help:"List records that Redis lost in a restart or flush but this edge still has."`
-	Reapply numbersReapplyCmd `cmd:"" help:"Write lost records back to Redis."`
+	Lost    numbersLostCmd    `cmd:"" help:"List records that this edge still has but that are missing from Redis after a restart or flush."`
+	Reapply numbersReapplyCmd `cmd:"" help:"Restore lost records to Redis from this edge's copy."`
 }
 
 type numbersGetCmd struct {
@@ -136,7 +136,7 @@ func (c *numbersListCmd) Run(ctx context.Context, d *desk) error {
 type numbersSetCmd struct {
 	Number   string   `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
 	Fields   []string `arg:"" name:"field" placeholder:"FIELD=VALUE" help:"Fields to set, such as legacy_route=old. An empty value clears the field. A new number requires routing_authority."`
-	Revision uint64   `placeholder:"N" help:"Update the record only if it is still at this revision, as shown by numbers get."`
+	Revision uint64   `placeholder:"N" help:"Update the record only if it is still at this revision, as shown by cutoverctl numbers get NUMBER."`
 	DryRun   bool     `xor:"dry" help:"Show the result without making changes."`
 	Reason   string   `help:"Reason to record in the number's history and the journal."`
 	Request  bool     `xor:"dry" help:"Submit the change for approval instead of applying it."`
@@ -179,7 +179,7 @@ func drawOutcome(p *paper, o admin.NumberOutcome) {
 
 type numbersDeleteCmd struct {
 	Number   string `arg:"" placeholder:"NUMBER" help:"Phone number in E.164 format."`
-	Revision uint64 `placeholder:"N" help:"Delete the record only if it is still at this revision, as shown by numbers get."`
+	Revision uint64 `placeholder:"N" help:"Delete the record only if it is still at this revision, as shown by cutoverctl numbers get NUMBER."`
 	Reason   string `help:"Reason to record in the number's history and the journal."`
 	Yes      bool   `short:"y" help:"Skip the confirmation prompt."`
 }

@@ -30,7 +30,7 @@ type ordersCmd struct {
 	Link         ordersLinkCmd       `cmd:"" help:"Link an order to a carrier's order or to its parent order."`
 	PortOut      ordersPortOutCmd    `cmd:"" help:"Record a port-out request and its response deadline."`
 	Refuse       ordersRefuseCmd     `cmd:"" help:"Reject a port-out request."`
-	Release      ordersReleaseCmd    `cmd:"" help:"Approve a port-out request. The two-person rule applies, as it does to arming."`
+	Release      ordersReleaseCmd    `cmd:"" help:"Approve a port-out request. If the two-person rule is on, a second person is required."`
 	Import       ordersImportCmd     `cmd:"" help:"Import a port order from a carrier, plan a cutover for its FOC date, and keep both in sync with the carrier."`
 	Delete       ordersDeleteCmd     `cmd:"" help:"Delete an order that was created by mistake, along with its cutovers."`
 }

@@ -46,7 +46,7 @@ func (c *ordersCommentCmd) Run(ctx context.Context, d *desk) error {
 
 type ordersDocumentCmd struct {
 	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Name   string `arg:"" placeholder:"NAME" help:"Document name. If the name is loa, the customer is asked to sign the LOA at this URL."`
+	Name   string `arg:"" placeholder:"NAME" help:"Document name. If the name is \"loa\", the customer is asked to sign the LOA at this URL."`
 	URL    string `arg:"" placeholder:"URL" help:"URL of the document. Only the link is stored."`
 	SHA256 string `name:"sha256" xor:"hash" placeholder:"DIGITS" help:"SHA-256 hash of the document, as printed by sha256sum."`
 	File   string `xor:"hash" type:"existingfile" placeholder:"FILE" help:"Compute the hash from this local copy of the document."`
@@ -74,12 +74,12 @@ type ordersServiceCmd struct {
 	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
 	Service string `arg:"" enum:"e911,cnam,messaging,directory,forwarding" placeholder:"SERVICE" help:"Service: e911, cnam, messaging, directory or forwarding."`
 	State   string `arg:"" enum:"open,ordered,confirmed,done,failed,not_needed,waived" placeholder:"STATE" help:"Status: open, ordered, confirmed (or done), failed, not_needed or waived."`
-	Detail  string `placeholder:"TEXT" help:"Details to record. Required for waived."`
+	Detail  string `placeholder:"TEXT" help:"Details to record. Required if the status is \"waived\"."`
 }
 
 // Help implements kong.HelpProvider.
 func (*ordersServiceCmd) Help() string {
-	return "A port cannot settle until E911 is confirmed, not needed or waived. If you waive E911, your name and reason are recorded in the order."
+	return "A port cannot settle until its E911 status is \"confirmed\", \"not_needed\" or \"waived\". If you waive E911, your name and reason are recorded in the order."
 }
 
 // Run implements the command.
@@ -94,7 +94,7 @@ type ordersLinkCmd struct {
 	Order      string `arg:"" placeholder:"ORDER" help:"Order ID."`
 	Carrier    string `placeholder:"NAME" help:"Carrier that is processing the order."`
 	ID         string `name:"id" placeholder:"ID" help:"Carrier's order ID."`
-	SupportKey string `placeholder:"KEY" help:"Reference that the carrier's porting team uses for the order."`
+	SupportKey string `placeholder:"KEY" help:"Reference number that the carrier's porting team uses for the order."`
 	URL        string `name:"url" placeholder:"URL" help:"URL of the order in the carrier's portal."`
 	PartOf     string `placeholder:"ORDER" help:"Parent order that this order was split from."`
 }

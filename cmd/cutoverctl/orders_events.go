@@ -39,7 +39,7 @@ var eventCommands = []eventCommand{
 		"the losing provider has checked the name, address, account number and PIN. A cutover can be armed only after the account is validated", "",
 		`account o-1007 failed --detail "PIN mismatch"`, telling(accountChecked)},
 	{"submit", "Record that the order was submitted or resubmitted.",
-		"you send the order (LSR) to the losing provider, or resend it after a rejection", "a signed LOA. Account validation must not have failed",
+		"you send the order (LSR) to the losing provider, or resend it after a rejection", "a signed LOA. An order that failed account validation cannot be submitted",
 		`submit o-1007`, telling(submitted)},
 	{"foc", "Record a new or changed FOC date.",
 		"you receive the FOC (firm order commitment). Changing the date cancels a cutover that is armed for the old date", "a submitted order",
@@ -97,7 +97,7 @@ type eventJSON map[string]any
 
 // tell is a command that makes an event of its flags F.
 type tell[F any] struct {
-	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs, followed by any value described above."`
+	Args  []string `arg:"" optional:"" name:"order" help:"One or more order IDs. If the command takes a value (see above), put it after the IDs."`
 	Flags F        `embed:""`
 	Yes   bool     `short:"y" help:"Skip the confirmation prompt when changing several orders."`
 	selectorFlags
@@ -310,7 +310,7 @@ func cleared(_ *admin.Order, f *clearingFlags) (eventJSON, error) {
 
 type askingFlags struct {
 	Reason string `required:"" placeholder:"TEXT" help:"Reason for the request."`
-	By     string `placeholder:"NAME" help:"Requester, such as customer or a carrier name (default: the name on your token)."`
+	By     string `placeholder:"NAME" help:"Who made the request, such as \"customer\" or a carrier name (default: the name on your token)."`
 }
 
 func wanted(event string) func(*admin.Order, *askingFlags) (eventJSON, error) {

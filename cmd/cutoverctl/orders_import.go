@@ -11,11 +11,11 @@ import (
 
 type ordersImportCmd struct {
 	From        string `arg:"" optional:"" placeholder:"CARRIER:ORDER" help:"Account name (from carriers.accounts), a colon and the carrier's order ID, such as telnyx:ORDER."`
-	All         bool   `help:"Import all open orders not yet imported. Specify CARRIER to import from only one carrier."`
+	All         bool   `help:"Import all open orders that are not in sipedge yet. Specify CARRIER to import from only one carrier."`
 	Order       string `placeholder:"ID" help:"ID for the new order, or the ID of an existing order to link to the carrier's order (default: CARRIER-ORDER)."`
 	Customer    string `placeholder:"CUSTOMER" help:"Customer (default: from the number records, or else the carrier's customer reference)."`
 	Losing      string `placeholder:"PROVIDER" help:"Losing provider (default: from the number records, or else from the carrier)."`
-	AddNumbers  bool   `help:"Create missing number records, routed to the legacy side."`
+	AddNumbers  bool   `help:"Create a record for each number that has none, with calls routed to the legacy provider."`
 	TakeNumbers bool   `help:"Replace an existing order's numbers with the carrier's list. The order must then be approved again."`
 	DryRun      bool   `help:"Show the result without saving it."`
 }

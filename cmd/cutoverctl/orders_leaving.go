@@ -69,7 +69,7 @@ type ordersPortOutCmd struct {
 	Country    string   `placeholder:"US" help:"Two-letter country code for numbers in national format."`
 	Gaining    string   `placeholder:"NAME" help:"Gaining provider."`
 	Request    string   `placeholder:"ID" help:"Carrier's request ID."`
-	SupportKey string   `placeholder:"KEY" help:"Reference that the carrier's support team uses for the request."`
+	SupportKey string   `placeholder:"KEY" help:"Reference number that the carrier's support team uses for the request."`
 	Received   string   `placeholder:"TIME" help:"Time the request was received, such as 2026-03-04T16:00:00Z or \"2026-03-04 10:00 America/Chicago\" (default: now)."`
 	Until      string   `placeholder:"TIME" help:"Carrier's response deadline, in the same format as --received. Optional for telnyx, bandwidth and plivo."`
 }
@@ -106,7 +106,7 @@ func (d *desk) answered(o *admin.Order, err error) error {
 
 type ordersRefuseCmd struct {
 	Order  string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Reason string `required:"" placeholder:"REASON" help:"Rejection reason that the carrier accepts: ${refusals}."`
+	Reason string `required:"" placeholder:"REASON" help:"Rejection reason, which must be one that the carrier accepts: ${refusals}."`
 	Text   string `placeholder:"TEXT" help:"Additional explanation to send to the carrier."`
 	Told   bool   `help:"Record that you already responded through the carrier's portal or by phone. Required if the carrier's API is not configured."`
 }
@@ -139,7 +139,7 @@ func (c *ordersReleaseCmd) Run(ctx context.Context, d *desk) error {
 	if err != nil {
 		return err
 	}
-	if err := d.sure(c.Yes, "Release the numbers of order "+c.Order+" to the gaining provider? This cannot be undone."); err != nil {
+	if err := d.sure(c.Yes, "Release the numbers in port order "+c.Order+" to the gaining provider? This cannot be undone."); err != nil {
 		return err
 	}
 	o, err := edge.ReleasePortOut(ctx, c.Order, admin.ReleasingPortOut{Text: c.Text, Told: c.Told})

@@ -15,7 +15,7 @@ type ordersListCmd struct {
 
 // Help implements kong.HelpProvider.
 func (*ordersListCmd) Help() string {
-	return "The list includes closed orders by default. The --all flag selects all open orders, so it hides closed ones."
+	return "By default, the list includes both open and closed orders. Add --all (all open orders) to hide the closed ones."
 }
 
 // Run implements the command.

@@ -10,9 +10,9 @@ import (
 
 type ordersMessageCmd struct {
 	Order   string `arg:"" placeholder:"ORDER" help:"Order ID."`
-	Message string `arg:"" optional:"" enum:"sign,submitted,date,refused,done," default:"" placeholder:"MESSAGE" help:"Message type: sign, submitted, date, refused or done (default: the message for the order's current state)."`
-	Resend  bool   `help:"Send the message to the order's contact again. Only the current message can be resent."`
-	Channel string `enum:"email,webhook," default:"" placeholder:"CHANNEL" help:"Resend only by email or by webhook."`
+	Message string `arg:"" optional:"" enum:"sign,submitted,date,refused,done," default:"" placeholder:"MESSAGE" help:"Message type: \"sign\", \"submitted\", \"date\", \"refused\" or \"done\" (default: the message for the order's current state)."`
+	Resend  bool   `help:"Send the message to the order's contact again. Only the message for the order's current state can be resent."`
+	Channel string `enum:"email,webhook," default:"" placeholder:"CHANNEL" help:"Resend through one channel only: email or webhook."`
 }
 
 // Run implements the command.
@@ -34,7 +34,7 @@ func (c *ordersMessageCmd) Run(ctx context.Context, d *desk) error {
 			return err
 		}
 		return d.show(o, func(p *paper) {
-			p.line("Queued the %s message to %s. To check its delivery: cutoverctl orders show %s", p.in(plain, m.Message), p.in(plain, m.To), p.in(plain, c.Order))
+			p.line("Queued the \"%s\" message for %s. To check its delivery: cutoverctl orders show %s", p.in(plain, m.Message), p.in(plain, m.To), p.in(plain, c.Order))
 		})
 	}
 	return d.show(m, func(p *paper) {

@@ -54,7 +54,7 @@ func (c *overrideSetCmd) Run(ctx context.Context, d *desk) error {
 	change := admin.NumberChange{Fields: map[string]string{"override": c.Kind, "override_until": until.Format(time.RFC3339), "override_reason": c.Reason}}
 	o, err := edge.SetNumber(ctx, number, change, 0)
 	if p := new(admin.Problem); errors.As(err, &p) && p.Because == "approval_required" {
-		fmt.Fprintln(d.Err, "cutoverctl: this override is longer than cutover.override_max, so it requires approval")
+		fmt.Fprintln(d.Err, "cutoverctl: this override lasts longer than cutover.override_max, so it requires approval")
 		if err := requestChange(ctx, d, edge, number, change); err != nil {
 			return err
 		}

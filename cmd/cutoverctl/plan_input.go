@@ -29,7 +29,7 @@ type planInput struct {
 	File          string   `arg:"" optional:"" placeholder:"FILE" help:"YAML or JSON file with an order, a cutover or both. Use - for standard input. Omit it to use flags."`
 	Numbers       []string `placeholder:"NUMBER,..." help:"Numbers to port, including ranges such as '+12025550100 - +12025550199'."`
 	From          string   `placeholder:"FILE" help:"Read numbers from a text, CSV, Excel or JSON file, or - for standard input. Creates one order per account, or a single order with --order."`
-	CreateRecords bool     `help:"Create missing number records, routed to the legacy side."`
+	CreateRecords bool     `help:"Create a record for each number that has none, with calls routed to the legacy provider."`
 	DryRun        bool     `help:"Validate and lint without saving."`
 
 	Spec intake.Flags `embed:""`
@@ -123,7 +123,7 @@ func (c *planInput) specs(ctx context.Context, d *desk, prefix string) (specs []
 	for _, text := range spec.Numbers {
 		if n, err := e164.Parse(text); err == nil {
 			if meant, ok := n.WithoutTrunkPrefix(); ok {
-				fmt.Fprintf(d.Err, "%swarning: %s has a trunk prefix after its country code; did you mean %s?\n", prefix, n, meant)
+				fmt.Fprintf(d.Err, "%swarning: %s has a national dialing prefix after its country code; did you mean %s?\n", prefix, n, meant)
 			}
 		}
 	}

@@ -17,7 +17,7 @@ type portableCmd struct {
 // Help says what the answer is worth.
 func (*portableCmd) Help() string {
 	return "Shows each number's current provider, porting process, known blockers and required customer documents. " +
-		"Some carriers charge for this check, so the command requires the operator role. Exits with code 1 if a number is not portable to any of the carriers."
+		"Some carriers charge for this check, so the command requires the operator role. Exits with code 1 if there is a number that none of the carriers can port."
 }
 
 // Run implements the command.

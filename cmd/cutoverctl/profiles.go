@@ -27,7 +27,7 @@ func (s *settings) checkProfiles(file string) (errs []error) {
 	for i, p := range s.Profiles {
 		switch {
 		case p.Name == "" || p.Token == "":
-			errs = append(errs, fmt.Errorf("%s: profiles[%d]: name and token are required", file, i))
+			errs = append(errs, fmt.Errorf("%s: profiles[%d]: the name and token keys are required", file, i))
 		case seen[p.Name]:
 			errs = append(errs, fmt.Errorf("%s: profiles[%d]: duplicate name %s", file, i, p.Name))
 		case exposed(p.Token, file):

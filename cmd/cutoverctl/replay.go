@@ -25,10 +25,10 @@ type replayCmd struct {
 	Records    []string `arg:"" optional:"" placeholder:"PATH" help:"Location of the decision records: each edge's data_dir, or a copy of its records (default: the data_dir in --edge-config)."`
 	Since      moment   `default:"7d" placeholder:"TIME" help:"Replay calls since this time: an RFC 3339 timestamp, or an age such as 7d or 12h (default: ${default})."`
 	Until      moment   `placeholder:"TIME" help:"Replay calls before this time."`
-	Plan       string   `placeholder:"FILE" help:"Route calls as if the cutover in this order file had already flipped."`
-	NewConfig  string   `type:"path" placeholder:"FILE" help:"Route calls with this proposed edge configuration."`
+	Plan       string   `placeholder:"FILE" help:"Replay calls as if the cutover in this order file had already flipped."`
+	NewConfig  string   `type:"path" placeholder:"FILE" help:"Replay calls with this proposed edge configuration."`
 	EdgeConfig string   `type:"path" placeholder:"FILE" help:"Current edge configuration (default: ${running_config}, if it exists)."`
-	Limit      int      `default:"5" placeholder:"N" help:"List at most the N most recent calls in each group (default: ${default})."`
+	Limit      int      `default:"5" placeholder:"N" help:"Maximum number of recent calls to list in each group (default: ${default})."`
 }
 
 // Help implements kong.HelpProvider.
@@ -154,7 +154,7 @@ func drawReplay(p *paper, r *replay.Result, changed bool) {
 	}
 	if len(r.LeftOut) > 0 {
 		p.line("")
-		p.line("These calls cannot be replayed because they had no route, or were rejected due to a limit or the edge's state:")
+		p.line("These calls cannot be replayed. They either had no route or were rejected because of a limit or the edge's state:")
 	}
 	for _, because := range slices.Sorted(maps.Keys(r.LeftOut)) {
 		p.line("  %s  %s", because, count(r.LeftOut[because], "call"))

@@ -18,7 +18,7 @@ func (c *requestCmd) Run(ctx context.Context, d *desk) error {
 
 type rescheduleCmd struct {
 	targets
-	At string `placeholder:"TIME" help:"New flip time, such as '22:00 America/Chicago' (default: the FOC date; a switch flips as soon as it is approved)."`
+	At string `placeholder:"TIME" help:"New flip time, such as '22:00 America/Chicago' (default: the FOC date, or immediately after approval if there is no port order)."`
 	requestFlags
 }
 

@@ -25,8 +25,8 @@ type restoreCmd struct {
 // Help implements kong.HelpProvider.
 func (restoreCmd) Help() string {
 	return `Use this command after Redis has lost all data. Start the edges, with or without their data directories, and connect to
-an edge that has redis.writer set. Numbers are restored first. Next is the cutover state, which edges need to take calls.
-Orders, plans and approvals are last. Newer data in Redis or on an edge is kept. If the restore is interrupted, run the
+an edge that has redis.writer set. The command restores numbers, then the cutover state (which edges need to take calls),
+and then orders, plans and approvals. Newer data in Redis or on an edge is kept. If the restore is interrupted, run the
 same command again.`
 }
 
@@ -59,7 +59,7 @@ func (c *restoreCmd) Run(ctx context.Context, d *desk) error {
 	if !c.Yes {
 		r.drawPlan(d.paper(d.Err, r))
 	}
-	if err := d.sure(c.Yes, fmt.Sprintf("Restore this backup through %s? Newer data in Redis is kept.", edge.Edge())); err != nil {
+	if err := d.sure(c.Yes, fmt.Sprintf("Restore this backup using the edge at %s? Newer data in Redis is kept.", edge.Edge())); err != nil {
 		return err
 	}
 	if err := r.run(ctx); err != nil {
@@ -273,7 +273,7 @@ func (r *restoring) drawOutcome(p *paper) {
 			p.line("%s", p.in(bad, fmt.Sprintf("%d more not shown; use --json to list all", len(r.Differ)-i)))
 			break
 		}
-		p.line("%s", p.in(bad, fmt.Sprintf("%s is routed to %s, but the backup has %s", x.PublicNumber, x.Here, x.Backup)))
+		p.line("%s", p.in(bad, fmt.Sprintf("%s is routed to %s, but the backup routes it to %s", x.PublicNumber, x.Here, x.Backup)))
 	}
 	if len(r.Differ) > 0 {
 		p.line("%s", p.in(wary, "These records are newer than the backup and were kept. To change their routing, run: cutoverctl switch NUMBER --to SIDE --reason REASON"))

@@ -7,8 +7,8 @@ import (
 )
 
 type statusCmd struct {
-	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"Show this cutover instead of the edge."`
-	Watch   bool   `short:"w" help:"Show a live dashboard with alerts, the countdown, call counts for both sides and edge health."`
+	Cutover string `arg:"" optional:"" placeholder:"CUTOVER" help:"Show the status of this cutover instead of the edge's status."`
+	Watch   bool   `short:"w" help:"Show a live dashboard with alerts, the countdown, call counts for legacy and SpeakOps, and edge health."`
 }
 
 // overview is what status shows.
@@ -60,7 +60,7 @@ func (c *statusCmd) Run(ctx context.Context, d *desk) error {
 func (o overview) draw(p *paper) {
 	drawSides(p, []admin.FleetEdge{{Edge: o.Edge, Calls: o.Calls}})
 	p.pairs("edge", cell{o.Edge, bold}, "state", o.state(), "version", o.Version, "started", instant(o.Started),
-		"calls", count(o.Dialogs, "dialog")+", "+count(o.InFlight, "INVITE")+" pending, "+count(o.Held, "call")+" held for clock uncertainty",
+		"calls", count(o.Dialogs, "dialog")+", "+count(o.InFlight, "INVITE")+" pending, "+count(o.Held, "call")+" delayed by clock uncertainty",
 		"numbers", count(o.Numbers, "number")+", last synced "+ago(o.TableAge), "clock", "accurate to "+seconds(o.ClockError))
 	if o.RecordsLost > 0 || o.RecordsFailed != "" {
 		p.pairs("records", cell{count(int(o.RecordsLost), "record") + " lost " + o.RecordsFailed, bad})

@@ -14,16 +14,16 @@ type switchCmd struct {
 	From     string   `placeholder:"FILE" help:"Read numbers from a text file or spreadsheet, or - for standard input."`
 	Customer string   `placeholder:"CUSTOMER" help:"Switch all of this customer's numbers."`
 	To       string   `required:"" enum:"speakops,legacy" placeholder:"SIDE" help:"Side to route calls to: speakops or legacy."`
-	At       string   `placeholder:"TIME" help:"Time of the switch, such as '22:00 America/Chicago' (default: as soon as it is approved)."`
+	At       string   `placeholder:"TIME" help:"Time to switch the numbers, such as '22:00 America/Chicago' (default: immediately after approval)."`
 	requestFlags
 	input.Flags
 }
 
 // Help implements kong.HelpProvider.
 func (c *switchCmd) Help() string {
-	return `Plans, lints and rehearses the switch, then prints the command that approves and arms it. If the two-person rule is off,
-the switch is armed immediately. The numbers keep their porting_state. You can cancel or roll back a switch like any
-other cutover.
+	return `Plans, lints and rehearses a cutover that has no port order, then prints the command that approves and arms it. If the
+two-person rule is off, the cutover is armed immediately. The numbers keep their porting_state. You can cancel or roll
+back this cutover like any other.
 
     cutoverctl switch +12025550100 --to speakops --at "22:00 America/Chicago" --reason "pilot"`
 }
@@ -55,7 +55,7 @@ func (c *switchCmd) Run(ctx context.Context, d *desk) error {
 		return err
 	}
 	if planned.Skipped > 0 {
-		fmt.Fprintf(d.Err, "Skipping %s already routed to %s.\n", count(planned.Skipped, "number"), c.To)
+		fmt.Fprintf(d.Err, "Skipping %s (already routed to %s).\n", count(planned.Skipped, "number"), c.To)
 	}
 	return d.requestApproval(ctx, []string{planned.Cutover.Cutover}, c.requestFlags)
 }

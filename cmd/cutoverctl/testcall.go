@@ -16,7 +16,7 @@ import (
 const exitSound = 6
 
 type testcallCmd struct {
-	Number string `arg:"" placeholder:"NUMBER" help:"Phone number or test line extension to dial. Use the same format as the trunk's carrier, such as +12025550100."`
+	Number string `arg:"" placeholder:"NUMBER" help:"Phone number or test line extension to dial. Use the number format that the carrier sends on this trunk, such as +12025550100."`
 
 	Via       string     `required:"" placeholder:"HOST:PORT" help:"SIP address of the edge (default port: ${sip_port}, or ${sips_port} for TLS)."`
 	Transport string     `enum:"udp,tcp,tls" default:"udp" placeholder:"TRANSPORT" help:"SIP transport: udp, tcp or tls (default: ${default})."`
@@ -70,7 +70,7 @@ func (testcallCmd) Help() string {
 unique marker every second, sends the --dtmf digits and hangs up. It reports who answered, the setup time and the audio
 quality in both directions. Outbound audio is measured only if the far end sends RTCP or echoes the tone.
 
-This host must be listed in a trunk's sources (trunks[].sources). The routing decision is shown if that trunk has
+This host's IP address must be listed in trunks[].sources on the edge. The routing decision is shown if that trunk has
 trust.diagnostics, or if you provide a token for the admin API (--token and --edge).
 
   cutoverctl testcall +12025550100 --via 203.0.113.10
@@ -86,7 +86,7 @@ Exit codes:
   3  edge unreachable or not responding
   6  call connected but failed an audio check
 
-With --count, the most severe exit code is returned: 3, then 1, then 6.`
+With --count, the command exits with the most severe code of any call. From most to least severe, the codes are 3, 1 and 6.`
 }
 
 // Run implements the command.

@@ -92,7 +92,7 @@ func drawMedia(p *paper, m *testcall.Media) {
 	case m.Echo != nil:
 		sent[6] = "test tone echoed"
 	case m.Sent.RTCP:
-		sent[6] = "the far end's RTCP reports omit this stream"
+		sent[6] = "the far end sends RTCP but does not report on this stream"
 	}
 	p.table([]string{"  ", "PACKETS", "LOST", "LOSS", "JITTER", "MOS", ""}, [][]any{append([]any{"  " + heard[0].(string)}, heard[1:]...), append([]any{"  " + sent[0].(string)}, sent[1:]...)})
 	if m.RoundTrip > 0 {

@@ -38,7 +38,7 @@ func Pages() (all []Page) {
 			{"customers", "Email customers about their ports and give them a status page"},
 			{"carriers", "Check portability and import orders from a carrier's API"},
 			{"cutovers", "Plan, approve, arm, flip, roll back and settle a cutover"},
-			{"daily", "Switch numbers without a port, run batches and hold flips"},
+			{"daily", "Move numbers without a port order, run batches and postpone flips"},
 			{"partial-ports", "Port part of an account and handle the BTN"},
 			{"toll-free", "Move toll-free numbers to a new RespOrg"},
 			{"evidence", "Confirm a port from live calls, find stale routing and replay calls"},

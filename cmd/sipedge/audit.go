@@ -15,7 +15,7 @@ import (
 // auditCmd reads what edges have written down and looks for broken promises.
 type auditCmd struct {
 	Files    []string      `arg:"" type:"path" help:"Record files or directories from every edge. For a full audit, pass each edge's data_dir."`
-	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file. Its trust settings are used to report routing exceptions that were granted to untrusted trunks."`
+	Config   string        `short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file. The audit uses its trust settings to find routing exceptions that were granted to untrusted trunks."`
 	OneClock time.Duration `placeholder:"TIME" help:"Sort calls by the host clock instead of Redis time. Use only if all edges ran on one host. TIME is the maximum delay between an INVITE and its routing decision."`
 	JSON     bool          `help:"Print findings, flips and totals as JSON."`
 }
@@ -101,7 +101,7 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 	}
 	fmt.Fprintf(&b, "%s: %s (%d routed, %d refused, %d held), %s\n", count(files, "file"), count(t.Decisions, "decision"), t.Routed, t.Refused, t.Held, count(t.CDRs, "call detail record"))
 	if t.Waited > 0 {
-		fmt.Fprintf(&b, "  %s held for clock uncertainty, for at most %d ms\n", count(t.Waited, "routed call"), t.LongestHold.Milliseconds())
+		fmt.Fprintf(&b, "  %s delayed by clock uncertainty, for at most %d ms\n", count(t.Waited, "routed call"), t.LongestHold.Milliseconds())
 	}
 	for _, because := range slices.Sorted(maps.Keys(t.Exceptions)) {
 		fmt.Fprintf(&b, "  %s routed as an exception, with reason %s\n", count(t.Exceptions[because], "call"), because)
@@ -114,11 +114,11 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 		n    int
 		says string
 	}{
-		{t.StraddlingRetries, "call retries that reached the other side after a flip"},
+		{t.StraddlingRetries, "call retries that went to a different side than the previous attempt because of a flip"},
 		{t.Unaccounted, "routed calls without a CDR (still active, or the CDR is on an edge that was not included)"},
 		{t.Elsewhere, "calls answered on one edge and ended on another (each has two CDRs; the CDR marked by_token has the correct end time)"},
 		{t.Undecided, "answered calls without a decision record (the record is on an edge or in a file that was not included)"},
-		{int(t.Gaps), "records dropped because an edge could not write them (those calls cannot be verified)"},
+		{int(t.Gaps), "records that were dropped because an edge could not write them (those calls cannot be verified)"},
 		{unread, "lines skipped (truncated, or in another schema version)"},
 	} {
 		if x.n > 0 {
@@ -138,7 +138,7 @@ func writeAudit(w io.Writer, findings []audit.Finding, t audit.Totals, files, un
 // writeJournal says what the journal of revisions has shown.
 func writeJournal(b *strings.Builder, t *audit.Totals) {
 	if t.Entries == 0 {
-		b.WriteString("  no journal found, so the expected side of each number is unknown; pass each edge's data_dir\n")
+		b.WriteString("  no journal found, so the audit cannot determine where calls should have gone; pass each edge's data_dir\n")
 		return
 	}
 	fmt.Fprintf(b, "%d journal entries: %s committed, %s; %s checked against the journal\n", t.Entries, count(t.Revisions, "schedule change"), count(len(t.Flips), "flip"), count(t.ByHolder, "call"))

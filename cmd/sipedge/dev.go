@@ -20,11 +20,11 @@ type devCmd struct {
 	Listen   netip.AddrPort `default:"127.0.0.1:5060" placeholder:"ADDR:PORT" help:"Listen for SIP over UDP and TCP on this address; port 0 picks a free port (default: ${default})."`
 	Admin    netip.AddrPort `placeholder:"ADDR:PORT" help:"Serve the admin API and console on this address (default: 127.0.0.1:8080 if it is free)."`
 	Data     string         `type:"path" placeholder:"DIR" help:"Keep records and journals in this directory instead of deleting them on exit."`
-	Call     string         `placeholder:"NUMBER" help:"Call this number, print the SIP messages and exit. The exit code is 0 if the call was answered."`
+	Call     string         `placeholder:"NUMBER" help:"Dial this number, print the SIP messages and exit. The exit code is 0 if the call was answered."`
 	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"Use this caller ID for --call (default: ${default})."`
-	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"Force the --call test call to legacy or speakops with the X-SpeakOps-Route header."`
+	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"With --call, force the test call to legacy or speakops with the X-SpeakOps-Route header."`
 	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"With --call, hang up this long after the answer (default: ${default})."`
-	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"Place the --call test call through a running edge, such as another sipedge dev."`
+	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"With --call, place the test call through a running edge, such as another sipedge dev."`
 	Edges    int            `default:"3" placeholder:"N" help:"Run this many edges, 1 to 5, on consecutive ports where possible (default: ${default}, or 1 with --call)."`
 	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Delay between startup and the flip of ten demo numbers; 0 disables the cutover (default: ${default})."`
 	Dark     time.Duration  `placeholder:"TIME" help:"Simulate a SpeakOps outage this long after the flip, to practice a rollback."`

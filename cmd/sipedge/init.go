@@ -32,7 +32,7 @@ type initCmd struct {
 	Country  string         `xor:"country" placeholder:"US" help:"Country of numbers that the carrier sends without a country code (default: US)."`
 	Legacy   string         `xor:"legacy" placeholder:"URI" help:"Legacy provider's gateway (default: sip:127.0.0.1:5070)."`
 	Speakops string         `xor:"speakops" placeholder:"URI" help:"SpeakOps gateway (default: sip:127.0.0.1:5080)."`
-	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Directory of an existing edge whose fleet to join. Copies that edge's keys, users, Redis settings, trunks and routes."`
+	Like     string         `xor:"redis,trunk,country,legacy,speakops" type:"existingdir" placeholder:"DIR" help:"Join the fleet of the existing edge in this directory. Copies that edge's keys, users, Redis settings, trunks and routes."`
 }
 
 // Help implements kong.HelpProvider.
@@ -81,7 +81,7 @@ func (c *initCmd) Run(s streams) error {
 	case err != nil:
 		return badConfig{errors.New(strings.ReplaceAll(err.Error(), part, c.Dir))}
 	case edge.Edge.ID != c.Edge:
-		return badConfig{fmt.Errorf("%s/edge.yaml: cannot set edge.id in the copy, because that line was edited after sipedge init. "+
+		return badConfig{fmt.Errorf("%s/edge.yaml: cannot set edge.id in the copy, because the setting was edited after sipedge init created the file. "+
 			"Copy the directory, then change edge.id, edge.data_dir and the listen addresses manually", c.Like)}
 	}
 	if err := os.Rename(part, c.Dir); err != nil {
@@ -107,7 +107,7 @@ func (c *initCmd) next(s streams) error {
   export CUTOVERCTL_CONFIG=%[2]s/cutoverctl.yaml; cutoverctl store init --reason "initial setup"
 
 Then add your numbers to numbers.csv and import them: sipedge numbers import --config %[2]s/edge.yaml %[2]s/numbers.csv
-Or start ports from a spreadsheet: cutoverctl port --from FILE --create-records
+Or create port orders from a spreadsheet: cutoverctl port --from FILE --create-records
 To add a second edge: sipedge init EDGE-2 --like %[2]s
 `, c.Dir, dir)
 	return err

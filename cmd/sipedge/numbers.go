@@ -14,7 +14,7 @@ import (
 // NumbersCmd groups what is done to number records.
 type NumbersCmd struct {
 	Import    importCmd    `cmd:"" help:"Import number records from a file into Redis. All rows are validated before any is written."`
-	Export    exportCmd    `cmd:"" help:"Export all number records to a file or standard output, in a format that import accepts."`
+	Export    exportCmd    `cmd:"" help:"Export all number records to a file or standard output, in a format that the import command accepts."`
 	Diff      diffCmd      `cmd:"" help:"Compare a file with Redis without changing anything. Exits with code 3 if they differ."`
 	Reconcile reconcileCmd `cmd:"" help:"Update Redis to match a file. Records that change during the run are not overwritten."`
 	List      listCmd      `cmd:"" help:"List number records, one per line, optionally filtered by field."`
@@ -30,7 +30,7 @@ type importCmd struct {
 	RedisFlags
 	fileFlags
 	reasonFlag
-	DryRun  bool   `help:"Show what would be changed or refused, without writing anything."`
+	DryRun  bool   `help:"Show which rows would be changed or refused, without writing anything."`
 	Restart bool   `help:"Start over instead of resuming an interrupted import. The checkpoint is kept next to the file, in FILE.importing."`
 	Report  string `placeholder:"FILE" help:"Also write errors and refused rows (up to 10,000) to this CSV file, with the columns line, column, found and expected."`
 }

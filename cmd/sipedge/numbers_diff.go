@@ -18,7 +18,7 @@ import (
 const maxDifferences = 1000
 
 type diffCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts. Only the fields in the file are compared."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that the import command accepts. Only the fields in the file are compared."`
 	RedisFlags
 	fileFlags
 }
@@ -79,7 +79,7 @@ func printDifferences(s streams, all []feed.Difference) error {
 }
 
 type reconcileCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that the import command accepts."`
 	RedisFlags
 	fileFlags
 	reasonFlag
@@ -148,7 +148,7 @@ func checkDeletions(file *feed.RowFile, extra []feed.Difference) error {
 	slices.Sort(numbers)
 	for _, span := range file.Overlooked {
 		if i, _ := slices.BinarySearch(numbers, span.First); i < len(numbers) && numbers[i] <= span.Last {
-			return fmt.Errorf("%s appears in an ignored cell of the file", numbers[i])
+			return fmt.Errorf("%s is in the file, but in a cell that was ignored", numbers[i])
 		}
 	}
 	return nil

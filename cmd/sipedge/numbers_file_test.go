@@ -37,7 +37,7 @@ func TestReconcileDoesNotDeleteUnreadNumbers(t *testing.T) {
 		t.Fatal(errs)
 	}
 	for text, want := range map[string]string{
-		"DID,Fax\n+12025550140,+12025550141\n":              "+12025550141 appears in an ignored cell of the file",
+		"DID,Fax\n+12025550140,+12025550141\n":              "+12025550141 is in the file, but in a cell that was ignored",
 		"DID,Qty\n+12025550140,2\n":                         "may be incomplete",
 		`{"data": [{"did": "+12025550140"}], "next": "/2"}`: "may be incomplete",
 	} {

@@ -19,8 +19,8 @@ type listCmd struct {
 	Filter []string `arg:"" optional:"" name:"field" placeholder:"FIELD=VALUE" help:"Filter by field value, such as porting_state=armed. FIELD= matches an empty field."`
 	RedisFlags
 	Starting string `placeholder:"+1202" help:"List only numbers with this prefix."`
-	Limit    int    `default:"1000" help:"Maximum number of records to print, in numeric order. The total still counts all matches."`
-	JSON     bool   `name:"json" help:"Print JSON Lines in the same format as get, including revisions."`
+	Limit    int    `default:"1000" help:"Maximum number of records to print, sorted by phone number. The reported total includes matches that are not printed."`
+	JSON     bool   `name:"json" help:"Print JSON Lines in the same format as the get command, including revisions."`
 }
 
 // Run prints a line for each record that matches, in order of numbers, and how
@@ -113,7 +113,7 @@ type watchCmd struct {
 	Numbers []string `arg:"" optional:"" name:"number" placeholder:"NUMBER" help:"Numbers to watch (default: all)."`
 	RedisFlags
 	countryFlag
-	JSON bool `name:"json" help:"Print JSON Lines in the same format as get. A deletion is {\"public_number\": ..., \"tombstone\": \"1\"}."`
+	JSON bool `name:"json" help:"Print JSON Lines in the same format as the get command. A deletion is {\"public_number\": ..., \"tombstone\": \"1\"}."`
 }
 
 // Run prints every write from now on as it is taken, until it is interrupted.

@@ -85,7 +85,7 @@ type setCmd struct {
 	RedisFlags
 	countryFlag
 	reasonFlag
-	Revision uint64 `help:"Write only if the record is still at this revision, as shown by get."`
+	Revision uint64 `help:"Write only if the record is still at this revision, as shown by the get command."`
 	DryRun   bool   `help:"Show what would change, without writing anything."`
 }
 
@@ -97,7 +97,7 @@ func (c *setCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if len(all) > 1 {
-		return badConfig{errors.New("set accepts only one number; use sipedge numbers import for a range")}
+		return badConfig{errors.New("the set command accepts only one number; use sipedge numbers import for a range")}
 	}
 	store, done, err := c.open(ctx, s)
 	if err != nil {
@@ -216,7 +216,7 @@ func (c *deleteCmd) delete(ctx context.Context, s streams, store *feed.Store, al
 }
 
 type reapplyCmd struct {
-	File string `arg:"" placeholder:"FILE" help:"File in any format that import accepts. It must include the revision column."`
+	File string `arg:"" placeholder:"FILE" help:"File in any format that the import command accepts. It must include the revision column."`
 	RedisFlags
 	fileFlags
 	reasonFlag

@@ -34,7 +34,7 @@ func (c *RedisFlags) open(ctx context.Context, s streams) (store *feed.Store, do
 	rdb, reader := redis.NewUniversalClient(t.writer), redis.NewUniversalClient(t.reader)
 	done = func() { _, _ = rdb.Close(), reader.Close() }
 	guard := &access.CommandGuard{Config: t.settings, Denied: func() {
-		fmt.Fprintln(s.Err, "warning: this Redis user cannot read cutovers, so the check for changes that need a second person's approval relies on porting_state alone; see sipedge manual redis")
+		fmt.Fprintln(s.Err, "warning: this Redis user cannot read cutovers, so only porting_state is used to decide whether a change needs a second person's approval; see sipedge manual redis")
 	}}
 	t.store.Guard = guard
 	if store, err = feed.NewStore(rdb, t.prefix, t.store); err == nil {

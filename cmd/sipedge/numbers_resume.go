@@ -57,7 +57,7 @@ func (c *importCmd) begin(ctx context.Context, s streams, store *feed.Store, sum
 	case c.Restart:
 		fmt.Fprintf(s.Err, "%s: discarding the import that started at %s; starting over\n", c.File, before.at())
 	case before.SHA256 != b.SHA256 || before.Store != b.Store:
-		fmt.Fprintf(s.Err, "%s: the import that started at %s used different file contents or another Redis; starting over\n", c.File, before.at())
+		fmt.Fprintf(s.Err, "%s: the import that started at %s cannot be resumed because the file or the Redis settings have changed; starting over\n", c.File, before.at())
 	default:
 		fmt.Fprintf(s.Err, "%s: resuming the import that started at %s. Records that others have changed since then will not be overwritten. To start over, use --restart\n", c.File, before.at())
 		return before, nil

@@ -43,7 +43,7 @@ func TestNumbersImportGoesOn(t *testing.T) {
 	}
 	b = begun{SHA256: "another", Store: m.Addr() + " speakops", Operation: "import-x", Since: since}
 	remember(func() {})
-	run("used different file contents or another Redis; starting over", exitOK)
+	run("cannot be resumed because the file or the Redis settings have changed; starting over", exitOK)
 	if out, errs, code := numbers(t, "set", "+12025550143", "customer_assignment=other", "--redis", m.Addr()); code != exitOK {
 		t.Fatal(out, errs)
 	}

@@ -14,7 +14,7 @@ import (
 // serveCmd runs one edge until SIGTERM or SIGINT, then drains it.
 type serveCmd struct {
 	Config string `required:"" short:"c" type:"path" placeholder:"FILE" help:"Edge configuration file."`
-	OnTerm string `enum:"drain,restart" default:"drain" placeholder:"ACTION" help:"Action on SIGTERM: drain (finish calls, then exit) or restart (exit immediately and hand off calls to the next process, like SIGUSR2). Use restart if your supervisor can send only one signal."`
+	OnTerm string `enum:"drain,restart" default:"drain" placeholder:"ACTION" help:"Action on SIGTERM: drain (finish calls, then exit) or restart (exit immediately and hand off calls to the next process, like SIGUSR2). Choose \"restart\" if your process manager can send only one signal."`
 }
 
 // Run implements the command.

@@ -9,7 +9,7 @@ import (
 
 type tokenCmd struct {
 	Name string `arg:"" placeholder:"NAME" help:"Name of the token's owner, logged with every change. Create one token per person."`
-	Role string `enum:"viewer,operator,approver" default:"viewer" placeholder:"ROLE" help:"Role: viewer is read-only, operator can make changes, and approver can also approve cutovers (default: ${default})."`
+	Role string `enum:"viewer,operator,approver" default:"viewer" placeholder:"ROLE" help:"Role: a viewer can only read, an operator can make changes, and an approver can also approve cutovers (default: ${default})."`
 	JSON bool   `help:"Print the token and its hash as JSON."`
 }
 

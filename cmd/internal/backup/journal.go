@@ -35,7 +35,7 @@ func (svc *Service) RestoreJournal(ctx context.Context, by admin.Person, page ad
 	var head ledger.Head
 	head.ID, head.Hash, _ = strings.Cut(page.Head, " ")
 	if page.Last && (len(entries) == 0 || entries[len(entries)-1].Head() != head) {
-		return admin.RestoredJournal{}, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "the last page must end with the entry specified in the head field")
+		return admin.RestoredJournal{}, admin.NewProblem(http.StatusUnprocessableEntity, "invalid", "the last page of the journal must end with the entry specified in the \"head\" field")
 	}
 	needed, err := svc.o.Chain.Lacks(ctx, head)
 	if err == nil && needed {

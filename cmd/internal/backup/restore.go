@@ -55,7 +55,7 @@ func (svc *Service) plan(ctx context.Context, of admin.RestoreOf) (plan admin.Re
 		return plan, rev, s, err
 	}
 	if why := known(&s, beats); why != "" {
-		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "cannot restore yet: the edges may recover a cutover state that is newer than the backup (%s)", why)
+		return plan, rev, s, admin.NewProblem(http.StatusConflict, "recovering", "cannot restore yet: the edges may still recover their own cutover state, which could be newer than the backup (%s)", why)
 	}
 	there := false
 	if s.Recovered {
@@ -121,7 +121,9 @@ func known(s *ledger.Status, beats []runner.Beat) string {
 func (svc *Service) keepChain(beats []runner.Beat, s *ledger.Status) (admin.RestorePlan, error) {
 	for i := range beats {
 		if b := &beats[i]; b.Numbers > svc.o.Table.Len() && s.Now.Sub(b.At) < runner.Missing {
-			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere", "%s still has %d numbers and this edge has only %d, so some may be newer than the backup; run cutoverctl numbers reapply on that edge, then run the restore there", b.Edge, b.Numbers, svc.o.Table.Len())
+			return admin.RestorePlan{}, admin.NewProblem(http.StatusConflict, "newer_elsewhere",
+				"%s still has %d numbers and this edge has only %d, so that edge may have records that are newer than the backup. "+
+					"Run cutoverctl numbers reapply on that edge, then run the restore there", b.Edge, b.Numbers, svc.o.Table.Len())
 		}
 	}
 	return admin.RestorePlan{Chain: kept, Says: "The edges still have the latest cutover state, orders and plans. These are kept, and only missing numbers will be added."}, nil
@@ -266,7 +268,7 @@ func (svc *Service) RestoreDocuments(ctx context.Context, in admin.RestoringDocu
 		return out, problem(err)
 	case !there:
 		return out, admin.NewProblem(http.StatusConflict, "refused", "cannot restore orders and plans, because the current cutover state did not come from this backup. "+
-			"The edges automatically restore their own copies of orders and plans")
+			"Instead, the edges automatically restore orders and plans from their own copies")
 	case m.Done:
 		out.Kept = len(in.Documents)
 		return out, nil // what people have deleted since stays deleted

@@ -105,13 +105,13 @@ func choice(problem string, synonyms map[string]string) func(string, e164.Plan) 
 }
 
 var (
-	numberType = choice("not local, mobile or toll_free", map[string]string{
+	numberType = choice("must be local, mobile or toll_free", map[string]string{
 		"local": "landline wireline geographic fixed did voip", "mobile": "wireless cell cellular", "toll_free": "tf tfn 8xx"})
-	scope = choice("not full or partial", map[string]string{
+	scope = choice("must be full or partial", map[string]string{
 		string(order.Full): "f fullport", string(order.Partial): "p partialport"})
-	partial = choice("not yes or no", map[string]string{
+	partial = choice("must be yes or no", map[string]string{
 		string(order.Full): "no n false 0", string(order.Partial): "yes y true 1 x"})
-	task = choice("not done, open or not_needed", map[string]string{
+	task = choice("must be done, open or not_needed", map[string]string{
 		string(order.Done): "yes y true confirmed registered provisioned validated complete completed",
 		string(order.Open): "no n false pending ordered", string(order.NotNeeded): "na notrequired"})
 )

@@ -29,7 +29,7 @@ func ReadSheet(reader feed.RowReader, in io.Reader, name string, base *Flags) (s
 	}
 	rows, notes, err := reader.List(in, name, func(heading string) string { return cmp.Or(mapped[heading], fieldOf(heading)) })
 	if option, ok := errors.AsType[*feed.OptionError](err); ok && strings.HasPrefix(option.Option, "map") {
-		err = fmt.Errorf("--map: unknown column; order columns are public_number, %s", strings.Join(slices.Compact(slices.Sorted(maps.Values(fields))), ", "))
+		err = fmt.Errorf("--map: unknown column; the valid columns for port orders are public_number, %s", strings.Join(slices.Compact(slices.Sorted(maps.Values(fields))), ", "))
 	}
 	if err != nil {
 		return nil, notes, err

@@ -20,7 +20,7 @@ type Flags struct {
 	Order     string `group:"Order" placeholder:"ID" help:"Order ID (default: port-<lowest number>). If no numbers are given, plan a cutover for this existing order."`
 	Type      string `group:"Order" enum:"local,mobile,toll_free," default:"" placeholder:"TYPE" help:"Number type: local, mobile or toll_free (default: from the number or its record)."`
 	Partial   bool   `group:"Order" help:"Make this a partial port: some numbers stay with the losing provider."`
-	BTN       string `group:"Order" name:"btn" placeholder:"NUMBER" help:"Billing telephone number of the losing account."`
+	BTN       string `group:"Order" name:"btn" placeholder:"NUMBER" help:"Billing telephone number of the account at the losing provider."`
 	NewBTN    string `group:"Order" name:"new-btn" placeholder:"NUMBER" help:"New BTN for the numbers that stay, if a partial port includes the current BTN."`
 	Losing    string `group:"Order" placeholder:"PROVIDER" help:"Losing provider (default: from the number records)."`
 	Gaining   string `group:"Order" placeholder:"PROVIDER" help:"Gaining provider (default: speakops)."`
@@ -34,7 +34,7 @@ type Flags struct {
 	FOCUntil  string `group:"Order" name:"foc-until" placeholder:"TIME" help:"End of the FOC window."`
 	FOC       string `group:"Order" name:"foc" placeholder:"VERSION" help:"Version label for the FOC (default: the FOC time)."`
 	Zone      string `group:"Order" placeholder:"ZONE" help:"Default time zone, such as America/Chicago."`
-	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Read 3/4/2026 as mdy or dmy (default: mdy if the country is US)."`
+	DateOrder string `group:"Order" enum:"mdy,dmy," default:"" placeholder:"ORDER" help:"Date format: mdy reads 3/4/2026 as March 4, and dmy reads it as April 3 (default: mdy if the country is US)."`
 
 	E911       string `group:"Checklist (open, done or not_needed)" name:"e911" placeholder:"STATE" help:"E911 address."`
 	CNAM       string `group:"Checklist (open, done or not_needed)" name:"cnam" placeholder:"STATE" help:"CNAM (caller name)."`
@@ -53,7 +53,7 @@ type CutoverFlags struct {
 	Window         string `group:"Cutover" placeholder:"OPEN/CLOSE" help:"Cutover window, such as 2026-03-03T09:00/2026-03-03T11:00 (default: 1h before the flip to 4h after it)."`
 	RollbackWhen   string `group:"Cutover" placeholder:"TEXT" help:"Description of when to roll back."`
 	RollbackBy     string `group:"Cutover" placeholder:"NAME" help:"Operator who decides on a rollback."`
-	RollbackWithin string `group:"Cutover" placeholder:"DURATION" help:"How long the old side stays ready for a rollback, such as 4h."`
+	RollbackWithin string `group:"Cutover" placeholder:"DURATION" help:"How long you expect a rollback to remain possible after the flip, such as 4h."`
 }
 
 // Spec is the input for one order.
@@ -94,7 +94,7 @@ func (s *Spec) File(country string, now time.Time) (admin.PlanFile, error) {
 	if len(s.Numbers) > 0 {
 		file["order"], err = s.order(&c, due, country)
 	} else if s.Flags != (Flags{Order: s.Order, Zone: s.Zone, FOC: s.FOC, CutoverFlags: s.CutoverFlags}) {
-		err = errors.New("order flags require phone numbers; add --numbers or --from")
+		err = errors.New("flags that describe a port order require phone numbers; add --numbers or --from")
 	}
 	if err != nil {
 		return admin.PlanFile{}, err

@@ -54,7 +54,7 @@ func (b *Board) Introduce(i Introduction) string {
 	}
 	line("%s: %s, with a simulated legacy provider and SpeakOps", b.Bold("sipedge dev"), what)
 	line("\n%s", b.Bold("Dial with a softphone, no account needed:"))
-	line("  sip:%s@%s  legacy answers with a low tone", AnsweredByLegacy, at)
+	line("  sip:%s@%s  the legacy provider answers with a low tone", AnsweredByLegacy, at)
 	line("  sip:%s@%s  SpeakOps answers with three rising notes", AnsweredBySpeakOps, at)
 	dial := AnsweredByLegacy
 	if i.Cutting != nil {

@@ -47,7 +47,7 @@ func (b *Board) more(i Introduction) string {
 // moreOfCutover says how to take part in the cutover.
 func (b *Board) moreOfCutover(line func(string, ...any), i Introduction) {
 	line("\n%s", b.Bold("The cutover"))
-	line("%s", indent(fmt.Sprintf("Port order %s flips %d numbers on every edge at the same instant while %s calls them. "+
+	line("%s", indent(fmt.Sprintf("The cutover for port order %s flips %d numbers on every edge at the same instant, while %s places test calls to them. "+
 		"%s (operator) plans, rehearses and arms the cutover, and %s (approver) approves it. CUTOVERCTL_CONFIG has both tokens: "+
 		"commands run as %s by default; add --edge %s to run them as %s.", OrderID, len(i.Cutting), b.Demo, Anna, Bo, Anna, Bo, Bo), 2))
 	line("\n  Explain how a number is routed:")

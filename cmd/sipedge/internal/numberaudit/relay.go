@@ -172,7 +172,7 @@ func changeNote(number string, e *feed.HistoryEntry) ledger.Note {
 func batchNote(b *feed.BatchReport) ledger.Note {
 	text := fmt.Sprintf("%d created, %d updated, %d deleted, %d unchanged, %d refused; %d rerouted", b.Created, b.Updated, b.Deleted, b.Unchanged, b.Refused, b.Rerouted)
 	if !b.Ended {
-		text = fmt.Sprintf("the bulk change reported no result within %s; check each number's history to see what was written", batchTimeout)
+		text = fmt.Sprintf("the bulk change did not report a result within %s; check each number's history to see what was written", batchTimeout)
 	}
 	return note("numbers_changed", b.Who, struct {
 		Text string `json:"text"`

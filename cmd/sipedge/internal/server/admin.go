@@ -94,11 +94,12 @@ func (h health) Health() admin.Report {
 	}
 	h.files.writeErrors(func(log, err string) {
 		if err != "" {
-			degraded("records", log+" cannot be written; calls continue and lines are buffered in memory: "+err)
+			degraded("records", log+" cannot be written; calls continue and their records are buffered in memory: "+err)
 		}
 	})
 	if offset := h.clock.StoreOff().Round(time.Second); offset != 0 {
-		effect := ", and cutovers flip on Redis time. Fix the Redis host's clock. If that clock was slow, the edges recover immediately. If it was fast, recovery takes twice as long as the clock difference"
+		effect := ", and cutovers flip according to the Redis clock. Fix the Redis host's clock. " +
+			"If that clock was slow, the edges recover immediately. If it was fast, recovery takes twice as long as the clock difference"
 		if h.clock.Status().Skew != 0 {
 			effect = ". Cutovers still flip on time, because the edges' own clocks agree. Fix the Redis host's clock; the edges detect the change automatically"
 		}

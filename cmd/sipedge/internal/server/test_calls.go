@@ -123,7 +123,7 @@ type localListener struct {
 // from this host. See testSource for the source address of such a call.
 func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) {
 	if cfg.Cutover.TestTrunk == "" {
-		return nil, localListener{}, errors.New("cutover.test_trunk is not set; call each side manually with cutoverctl testcall NUMBER --via HOST:PORT")
+		return nil, localListener{}, errors.New("cutover.test_trunk is not set; test legacy and SpeakOps manually with cutoverctl testcall NUMBER --via HOST:PORT")
 	}
 	for i := range cfg.Trunks {
 		t := &cfg.Trunks[i]
@@ -140,7 +140,7 @@ func findTestListener(cfg *configs.Edge) (*configs.Trunk, localListener, error) 
 				}
 			}
 		}
-		return nil, localListener{}, fmt.Errorf("trunk %s does not accept calls from this edge; add the address of one of the edge's UDP or TCP listeners to the trunk's sources", t.ID)
+		return nil, localListener{}, fmt.Errorf("trunk %s does not accept calls from this edge; add one of the edge's own UDP or TCP listen addresses to the trunk's \"sources\" list", t.ID)
 	}
 	return nil, localListener{}, fmt.Errorf("cutover.test_trunk: trunk %s does not exist", cfg.Cutover.TestTrunk)
 }

@@ -295,7 +295,7 @@ func (w *Watcher) reportSignals(ctx context.Context) {
 			return
 		case x := <-w.signals:
 			if err := w.o.Signal(ctx, x.cutover, x.signal); err != nil && ctx.Err() == nil {
-				w.o.Log.Warn("cannot record a call as port evidence", "cutover", x.cutover, "error", err)
+				w.o.Log.Warn("cannot save port evidence from a call", "cutover", x.cutover, "error", err)
 			}
 		}
 	}
