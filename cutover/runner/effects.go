@@ -299,7 +299,9 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 func (d *driver) unfit(f cutover.Fleet) string {
 	c := d.opts.Clock.Status()
 	if c.Error > d.opts.MaxError {
-		return fmt.Sprintf("the edge's clock error of %v exceeds clock.max_error (%v). Check the latency to Redis and the Redis host's clock. If that clock jumped, the error stays high until every edge has read the new time or is declared off", c.Error.Round(time.Microsecond), d.opts.MaxError)
+		return fmt.Sprintf("the edge's clock error of %v exceeds clock.max_error (%v). Check the latency to Redis and the Redis host's clock. "+
+			"If that clock jumped, the clock uncertainty stays high until every edge has read the new time or has been removed from the fleet",
+			c.Error.Round(time.Microsecond), d.opts.MaxError)
 	}
 	trip, fsync := d.pace.slowest(), d.storage.fsync.slowest()
 	if need := 2*c.Error + busy + trip + fsync; need > f.Guard {

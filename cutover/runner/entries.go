@@ -56,7 +56,7 @@ func (dec *entryDecoder) decodeDelta(text []byte) (cutover.Entry, error) {
 		return cutover.Entry{}, fmt.Errorf("journal entry: %w", err)
 	}
 	if d.Changes == nil {
-		return cutover.Entry{}, errors.New("journal entry prepared_changes: changes is missing")
+		return cutover.Entry{}, errors.New("journal entry prepared_changes: the \"changes\" field is missing")
 	}
 	r, err := d.Apply(dec.revisions[d.Changes.Previous])
 	return cutover.Entry{Kind: cutover.KindPrepared, Revision: r}, err

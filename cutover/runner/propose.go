@@ -58,7 +58,7 @@ func (s Silent) String() string {
 func (e *NotAcceptedError) Error() string {
 	text := "the change was not accepted, and routing is unchanged: " + e.Why
 	if len(e.Silent) > 0 {
-		text += fmt.Sprintf("; no response from %v. Start it, or if it is permanently stopped: %s", e.Silent, e.Silent[0].Edge.OffCommand())
+		text += fmt.Sprintf("; no response from %v. Start the edge, or if it is permanently stopped: %s", e.Silent, e.Silent[0].Edge.OffCommand())
 	}
 	return text
 }
@@ -127,7 +127,7 @@ func (p *proposer) propose(ctx context.Context, id cutover.RevisionID, who, note
 	for {
 		s, err := p.ready(ctx)
 		if feed.IsAway(err) || errors.Is(err, ctx.Err()) && err != nil {
-			return asked, made, &NotAcceptedError{ID: id, Why: "it could not be proposed: " + err.Error(), Interrupted: true}
+			return asked, made, &NotAcceptedError{ID: id, Why: "it could not be sent to the edges: " + err.Error(), Interrupted: true}
 		}
 		if err != nil {
 			return asked, made, err

@@ -110,9 +110,9 @@ func (s *state) Serves() (bool, string) {
 func (s *state) serves() (bool, string) {
 	switch sb := s.standby.Load(); {
 	case !s.asked.Load():
-		return false, "checking Redis to see whether this edge was declared off"
+		return false, "checking Redis to see whether this edge was removed from the fleet"
 	case s.fenced.Load():
-		return false, "this edge was fenced because it lost contact with Redis; it rejoins when Redis responds"
+		return false, "this edge stopped taking calls (was fenced) because it lost contact with Redis; it rejoins when Redis responds"
 	case sb == nil && s.serving.Load():
 		return true, ""
 	case sb != nil && !sb.expired() && s.Stopped().IsZero() && (s.departing.Load() || s.view.Load().Err != nil || time.Since(sb.started) > rejoinGrace):
@@ -134,7 +134,8 @@ func (s *state) serves() (bool, string) {
 		return false, "Redis has not recovered: " + v.Blocked.Error()
 	}
 	if v.Pending != nil && len(v.Waiting) > 0 {
-		return false, fmt.Sprintf("a cutover schedule change (revision %d) is waiting for %s. Start it, or if it is permanently stopped: %s", v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
+		return false, fmt.Sprintf("a cutover schedule change (revision %d) is waiting for %s. Start that edge, or if it is permanently stopped: %s",
+			v.Pending.Number, v.Waiting[0], v.Waiting[0].OffCommand())
 	}
 	return false, "this edge has not joined the fleet yet"
 }

@@ -17,7 +17,7 @@ type timekeeper struct {
 }
 
 var (
-	errZombie = errors.New("Redis is out of date: this edge has already seen newer Redis data") //nolint:staticcheck // a proper noun
+	errZombie = errors.New("the data in Redis is out of date: this edge has already seen newer data") //nolint:staticcheck // a proper noun
 	// A server that has just taken over may have another clock. Whether store time goes on
 	// by it is decided when a generation begins.
 	errNotBegun = errors.New("Redis was restarted or replaced, and recovery has not started yet") //nolint:staticcheck // a proper noun

@@ -56,7 +56,7 @@ func (s *Service) rehearse(ctx context.Context, by order.Person, cmd *Command, i
 	var names []string
 	for _, w := range p.Warnings {
 		if !slices.Contains(item.Warnings, w.Name) {
-			return nil, fmt.Errorf("%s. To accept it: cutoverctl request %s --accept-warnings REASON", w, st.ID())
+			return nil, fmt.Errorf("%s. To accept this warning: cutoverctl request %s --accept-warnings REASON", w, st.ID())
 		}
 		names = append(names, w.Name)
 	}

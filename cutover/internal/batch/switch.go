@@ -30,7 +30,7 @@ func (s *Service) PlanSwitch(ctx context.Context, who string, sw orders.Switch) 
 		problems = append(problems, errors.New(f.String()))
 	}
 	if problems != nil {
-		return "", 0, &orders.Error{Code: change.Blocked, Message: "cannot switch these numbers; nothing was changed", Details: errors.Join(problems...)}
+		return "", 0, &orders.Error{Code: change.Blocked, Message: "cannot move these numbers; nothing was changed", Details: errors.Join(problems...)}
 	}
 	_, _, err = s.Plans.Submit(ctx, who, file, false)
 	return p.ID, skipped, err

@@ -203,7 +203,7 @@ func sinchReady(answer []byte, p *Port) error {
 	}
 	for _, n := range p.numbers(func(n *Number) bool { return !n.Active }) {
 		if !available[n] {
-			return fmt.Errorf("%s cannot be activated yet, and all numbers must activate together. Check that the order has onDemandActivation set and that its FOC date has arrived", n)
+			return fmt.Errorf("%s cannot be activated yet, and the numbers in an order must all be activated together. Check that the order has onDemandActivation set and that its FOC date has arrived", n)
 		}
 	}
 	return nil

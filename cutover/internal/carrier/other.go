@@ -42,7 +42,7 @@ func (other) read(r *Reader, p *Port, body []byte) (string, error) {
 	}
 	status := one(r.Fields.Status)
 	if status == "" {
-		return "", fmt.Errorf("the response has no %s field", r.Fields.Status)
+		return "", fmt.Errorf("the response has no %q field", r.Fields.Status)
 	}
 	r.status(p, status)
 	for _, text := range find(answer, r.Fields.Numbers) {

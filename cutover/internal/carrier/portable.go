@@ -137,7 +137,7 @@ func (bandwidth) check(r *Reader, numbers order.Numbers, all Answers) []Request 
 	}
 	for _, n := range numbers {
 		if n.TollFree() {
-			all[n].Why = "Bandwidth checks toll-free numbers only after they are ordered"
+			all[n].Why = "Bandwidth checks a toll-free number only after its port order is submitted"
 		} else if n.CountryCode() == 1 {
 			ask.Numbers = append(ask.Numbers, bandwidthNumber(n, r.TenDigits))
 		}
@@ -272,11 +272,11 @@ func (p *Portable) Brings() []string {
 func (p *Portable) documents() []string {
 	switch p.Type {
 	case routing.TollFree:
-		return []string{"a signed RespOrg change LOA", "the latest invoice"}
+		return []string{"a signed LOA for the RespOrg change", "the latest invoice"}
 	case routing.Mobile:
 		return []string{"the account number", "the transfer PIN, which expires after a few days", "a signed LOA"}
 	}
-	all := []string{"the latest invoice, showing the name and service address on the CSR", "a signed LOA"}
+	all := []string{"the latest invoice, showing the same name and service address as the CSR", "a signed LOA"}
 	if p.Account {
 		return append(all, "the account number and PIN, which the losing provider requires")
 	}

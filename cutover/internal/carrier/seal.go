@@ -45,7 +45,7 @@ func (e *StaleError) Error() string {
 	if e.Age < 0 {
 		when = "in " + e.Age.Abs().Round(time.Minute).String()
 	}
-	return "the webhook is dated " + when + ". Either it is a replay or the fleet's clock is wrong; check the time with cutoverctl store status"
+	return "the webhook is dated " + when + ". Either it is a replay or the fleet's clock is wrong. Check the time with cutoverctl store status"
 }
 
 // Check refuses a webhook that is not the carrier's, or is stale.

@@ -87,7 +87,7 @@ func (s *Service) checkActivatable(ctx context.Context, st *change.State, at tim
 	case plan.Purpose != order.Arrive:
 		err = orders.Errorf(orders.Refused, "cutover %s is not a port-in, so there is nothing to activate; to flip it: cutoverctl flip %s", id, id)
 	case plan.Mode != order.OnEvidence || plan.Evidence == nil || !plan.Evidence.Webhook:
-		err = orders.Errorf(orders.Refused, "cutover %s is not set to flip when the carrier reports activation; plan it with mode: on_evidence and evidence: { provider_webhook: true }", id)
+		err = orders.Errorf(orders.Refused, "cutover %s is not set to flip when the carrier reports activation; plan it with \"mode: on_evidence\" and \"evidence: { provider_webhook: true }\"", id)
 	case !link.Exists():
 		err = orders.Errorf(orders.Refused, "order %s is not linked to a carrier, so it cannot be activated from here; import it with cutoverctl orders import CARRIER:ORDER", link.ID)
 	}
@@ -112,14 +112,14 @@ func (s *Service) flipBlocker(ctx context.Context, st *change.State) (string, er
 		return "", nil
 	}
 	if hold := st.Held(); hold != nil {
-		return fmt.Sprintf("activation of cutover %s is waiting because %s put the cutover on hold; to continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
+		return fmt.Sprintf("activation of cutover %s is paused because %s put the cutover on hold. To continue: cutoverctl resume %[1]s", st.ID(), hold.By), nil
 	}
 	beats, err := s.cfg.Fleet.Fleet(ctx)
 	missing := orders.MissingMembers(&st.Status, beats)
 	if err != nil || len(missing) == 0 {
 		return "", err
 	}
-	return fmt.Sprintf("activation of cutover %s is waiting because edge %s is not responding, and every edge must acknowledge the flip. Start it, or if it is permanently stopped: %s",
+	return fmt.Sprintf("activation of cutover %s is waiting because edge %s is not responding, and every edge must acknowledge the flip. Start that edge, or if it is permanently stopped: %s",
 		st.ID(), missing[0].Edge.Name(), missing[0].Edge.OffCommand()), nil
 }
 
@@ -287,9 +287,11 @@ func (a *attempt) callOff(ctx context.Context) error {
 	v := &a.doc.Value
 	switch v.Over = "activation stopped: the cutover will not flip"; {
 	case !v.Asked.IsZero() || !v.Tried.IsZero() || !v.Asking.IsZero():
-		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", which will no longer flip. Ask the carrier whether the activation will still go ahead")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" was asked to activate the numbers of cutover "+a.doc.ID+", but the cutover will no longer flip. "+
+			"Ask the carrier whether the activation will still go ahead")
 	case v.Waits:
-		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", which will not flip. In the carrier's portal, either set order "+v.ID+" to activate on its FOC date or cancel the order")
+		return a.alert(ctx, "activation_called_off", v.Carrier+" is still waiting for an activation request for cutover "+a.doc.ID+", but the cutover will no longer flip. "+
+			"In the carrier's portal, either set order "+v.ID+" to activate on its FOC date or cancel the order")
 	}
 	return a.save(ctx, "", "", nil)
 }

@@ -81,7 +81,7 @@ func (s *Service) syncSplit(ctx context.Context, link docstore.Doc[Link], port *
 	}
 	if account := s.cfg.Accounts.all()[port.Carrier]; account != nil && (link.Value.Parent != port.Parent || s.now().Sub(link.Value.SiblingsRead) >= s.cfg.PollInterval) {
 		siblings, fetchErr := account.Group(ctx, port.Parent)
-		s.log.Failure("cannot list related orders after a carrier split", fetchErr, "carrier", port.Carrier, "submission", port.Parent)
+		s.log.Failure("cannot list related orders after the carrier split an order", fetchErr, "carrier", port.Carrier, "submission", port.Parent)
 		err := s.editLink(ctx, link.ID, func(l *Link) {
 			if l.SiblingsRead = s.now(); fetchErr == nil {
 				l.Siblings = siblings

@@ -63,7 +63,7 @@ func (s *Service) checkOverlap(ctx context.Context, im *Import) error {
 	open, err := s.cfg.Orders.Orders().Open(ctx)
 	for _, n := range im.port.List() {
 		if other, held := orders.Holder(open, "", n); held {
-			return orders.Errorf(orders.Refused, "%s is already in order %s; if that is the same port, link it with cutoverctl orders import %s --order %s", n, other, im.request.From, other)
+			return orders.Errorf(orders.Refused, "%s is already in order %s; if both orders are for the same port, link them with cutoverctl orders import %s --order %s", n, other, im.request.From, other)
 		}
 	}
 	return err

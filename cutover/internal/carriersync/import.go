@@ -81,7 +81,7 @@ func (s *Service) orderID(ctx context.Context, in *ImportRequest, port *carrier.
 	for _, l := range links {
 		switch same := l.Value.Carrier == port.Carrier && l.Value.ID == port.ID; {
 		case same && in.Order != "" && in.Order != l.ID:
-			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete it first, or omit --order", l.ID, in.From)
+			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete that order first, or omit --order", l.ID, in.From)
 		case same:
 			id = l.ID
 		case l.ID == in.Order:
@@ -111,7 +111,7 @@ func (s *Service) newOrder(im *Import) error {
 	}
 	o.PortingState = orders.CommonState(s.cfg.Table, o.Numbers)
 	im.order.Value = orders.OrderData{Order: o}
-	const missing = "the number records and the order at %s do not specify %s; set it with %s"
+	const missing = "neither the number records nor the order at %s specifies %s; set it with %s"
 	switch {
 	case o.LosingProvider == "":
 		return orders.Errorf(orders.Invalid, missing, im.port.Carrier, "losing_provider", "--losing")

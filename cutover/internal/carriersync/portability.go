@@ -70,7 +70,7 @@ func (s *Service) checkers(name string) (map[string]*Account, error) {
 	if name != "" {
 		account, err := s.cfg.Accounts.Get(name)
 		if err == nil && !account.Checks() {
-			err = orders.Errorf(orders.Invalid, "%s has no portability API; ask its porting team", name)
+			err = orders.Errorf(orders.Invalid, "%s has no portability API; ask its porting team whether the numbers can be ported", name)
 		}
 		return map[string]*Account{name: account}, err
 	}

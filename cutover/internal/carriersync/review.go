@@ -57,7 +57,7 @@ func (s *Service) alertOnFields(ctx context.Context, id string, old *Link, port 
 	}
 	list := strings.Join(fields, ", ")
 	return s.journal.AlertOrder(ctx, id, fmt.Sprintf("carrier/fields/%.16x", sha256.Sum256([]byte(port.Carrier+" "+list))), "carrier_field_unknown",
-		fmt.Sprintf("order %s: %s sent unknown fields, which were ignored: %s; check the order in the carrier's portal", id, port.Carrier, list))
+		fmt.Sprintf("order %s: %s sent unknown fields, which were ignored: %s. Check the order in the carrier's portal", id, port.Carrier, list))
 }
 
 // withUnknown adds the values that could not be interpreted to the problem of an order.

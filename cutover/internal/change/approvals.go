@@ -103,7 +103,7 @@ func (s *Service) DraftApproval(ctx context.Context, st *State, by order.Person,
 	}
 	policy := s.Rules().Policy
 	if q := review.Request; q != nil && action == order.ArmAction && policy.SecondPerson && by.Is(q.By.Name) {
-		return order.Approval{}, &order.Disapproved{Action: action, Reason: by.Name + " requested this approval; a second person must give it"}
+		return order.Approval{}, &order.Disapproved{Action: action, Reason: by.Name + " requested this approval, so a second person must approve"}
 	}
 	var rehearsal *order.Rehearsal
 	if review.Rehearsal.Exists() {

@@ -120,7 +120,7 @@ func (st *State) Describe(p *order.Proposal) []string {
 	o, plan := st.Order(), st.Plan()
 	lines := []string{fmt.Sprintf("order %s: port from %s to %s", o.ID, o.LosingProvider, o.GainingProvider)}
 	if o.Kind == order.Switch {
-		lines[0] = fmt.Sprintf("switch by %s, without a port: %s", plan.Author, o.Note)
+		lines[0] = fmt.Sprintf("routing change by %s, without a port order: %s", plan.Author, o.Note)
 	}
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	switch p.Action {
@@ -160,7 +160,8 @@ func Caveats(plan *order.Plan) (lines []string) {
 		add("it flips no later than the end of its window, %s", plan.WindowClose)
 	}
 	if auto := plan.Rollback.Auto; auto != nil {
-		add("for %s after the flip, it can automatically roll back to %s if test calls fail on the new side but succeed on the old side. This can happen only once", auto.Within, plan.Purpose.From())
+		add("for %s after the flip, it can automatically roll back to %s if test calls fail on the new side but succeed on the old side. "+
+			"An automatic rollback can happen only once", auto.Within, plan.Purpose.From())
 	}
 	var accepted []string
 	for _, a := range plan.Acknowledged {

@@ -56,7 +56,7 @@ func (st *State) CheckHold() error {
 	case st.Activated():
 		return fmt.Errorf("the carrier has activated order %s, so the losing provider may no longer answer calls; let the cutover flip, or cancel it", st.Order().ID)
 	case st.Imminent():
-		return fmt.Errorf("cutover %s is about to flip and can no longer be held; roll it back afterward", st.ID())
+		return fmt.Errorf("cutover %s is about to flip and can no longer be put on hold; if needed, roll it back after the flip", st.ID())
 	}
 	return nil
 }

@@ -30,9 +30,9 @@ var allowed = map[order.Phase][]order.Action{
 var requirements = map[order.Action]string{
 	order.ArmAction:      "only a planned, canceled or rolled-back cutover can be armed",
 	Flip:                 "only an armed cutover can flip",
-	Move:                 "only an armed cutover can be moved",
-	Hold:                 "only an armed cutover can be held",
-	Resume:               "only a held cutover can be resumed",
+	Move:                 "only an armed cutover can be moved to another time",
+	Hold:                 "only an armed cutover can be put on hold",
+	Resume:               "only a cutover that is on hold can be resumed",
 	Cancel:               "there is no upcoming flip to cancel",
 	order.RollbackAction: "only a flipped cutover can be rolled back",
 	Delete:               "only an inactive cutover that never moved a number can be deleted",
@@ -118,7 +118,7 @@ func (p *progress) steps() (steps []Step) {
 			add(true, "arm it so that it flips as planned", "arm %s", p.cutover)
 		}
 		add(p.phase != order.RolledBack, "if it was planned by mistake", `cutovers delete %s --reason "planned by mistake"`, p.cutover)
-		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "reverse the port at the carriers too, without changing the current routing",
+		add(p.phase == order.RolledBack && p.purpose == order.Arrive, "also reverse the port at the carriers (routing does not change)",
 			`orders snapback %s --reason "rolled back permanently"`, p.order)
 	case order.Arming:
 		add(true, "see which edges have not confirmed yet", "status %s", p.cutover)
@@ -133,7 +133,7 @@ func (p *progress) steps() (steps []Step) {
 		add(true, "retry the cancellation", "cancel %s", p.cutover)
 	case order.Flipped:
 		if p.rollingBack {
-			add(true, "follow the rollback, which takes effect within seconds", "status %s", p.cutover)
+			add(true, "watch the rollback, which takes effect within seconds", "status %s", p.cutover)
 			break
 		}
 		approveRollback()

@@ -258,7 +258,7 @@ func (w *Settler) WriteRecords(ctx context.Context, st *State, doc docstore.Doc[
 		return err
 	}
 	if len(result.Refused) > 0 {
-		return fmt.Errorf("cutover %s: %d records were rejected: %w", tl.ID, len(result.Refused), result.Refused[0].Err)
+		return fmt.Errorf("cutover %s: updates to %d number records were rejected: %w", tl.ID, len(result.Refused), result.Refused[0].Err)
 	}
 	have, connected, err := w.cfg.Writer.Spread(ctx, o.Numbers, replicationTimeout)
 	if err != nil {

@@ -129,7 +129,7 @@ func (s *Service) Propose(ctx context.Context, b Batch) (*runner.Change, error) 
 				_, _, err = s.cfg.Orders.GetCutover(ctx, string(plan.ID)) // it may have been deleted
 			}
 			if Unconfirmed(err) {
-				err = &runner.NotAcceptedError{ID: b.Revision, Why: "it could not be proposed: " + err.Error(), Interrupted: true}
+				err = &runner.NotAcceptedError{ID: b.Revision, Why: "it could not be sent to the edges: " + err.Error(), Interrupted: true}
 			}
 			if err != nil {
 				return nil, err

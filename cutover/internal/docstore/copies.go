@@ -234,7 +234,7 @@ func lastCheckpoint(f io.ReaderAt, size int64) (cp checkpoint) {
 func (c *copier) restoreIfLost(ctx context.Context, file io.Reader, generation uint64) (done bool, err error) {
 	s := c.store
 	kept, err := ReadCopies(file)
-	s.log.Failure("local copy of documents is damaged and will be rebuilt", err)
+	s.log.Failure("the local copy of the order documents is damaged and will be rebuilt", err)
 	if kept.Generation == 0 || kept.Generation == generation {
 		return true, nil
 	}

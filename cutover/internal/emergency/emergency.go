@@ -138,7 +138,7 @@ func (s *Service) resolve(r *Request) (sw Switch, skipped map[routing.PublicNumb
 	for _, id := range r.Cutovers {
 		numbers := s.numbersOf(id, known)
 		if numbers == nil {
-			return sw, nil, orders.Errorf(orders.UnknownCutover, "cutover %s is not armed or flipped on this edge; specify its numbers instead", id)
+			return sw, nil, orders.Errorf(orders.UnknownCutover, "cutover %s is neither armed nor flipped on this edge; specify its numbers instead", id)
 		}
 		sw.Numbers = append(sw.Numbers, numbers...)
 	}
@@ -156,7 +156,7 @@ func (s *Service) resolve(r *Request) (sw Switch, skipped map[routing.PublicNumb
 	})
 	switch {
 	case len(sw.Numbers) == 0 && r.To == routing.AuthorityNone:
-		return sw, nil, orders.Errorf(orders.Refused, "none of these numbers has an emergency switch")
+		return sw, nil, orders.Errorf(orders.Refused, "no emergency switch is in effect for any of these numbers")
 	case len(sw.Numbers) == 0:
 		return sw, nil, orders.Errorf(orders.Refused, "none of these numbers can be routed to %s: %s", r.To, describe(skipped))
 	case append(known[:len(known):len(known)], sw).size() > maxNumbers:

@@ -100,5 +100,5 @@ func parseRedirect(n routing.PublicNumber, code int, contact string) (Answer, er
 	case !hasRN && d.Number != n && d.Number.CountryCode() == 1: // the LRN replaces the number
 		return Answer{LRN: d.Number}, nil
 	}
-	return Answer{}, errors.New("the redirect has no valid rn parameter and no npdi parameter")
+	return Answer{}, errors.New("the redirect has neither a valid rn parameter nor an npdi parameter")
 }

@@ -179,7 +179,7 @@ func (s *Service) resolve(ctx context.Context, set *setup, record *routing.Numbe
 		return err
 	}
 	n := record.PublicNumber
-	text := fmt.Sprintf("%s has moved from (%s) to (%s) although it is not part of a released port-out. Confirm with cutoverctl lookup %[1]s and contact the customer. "+
+	text := fmt.Sprintf("%s has moved from (%s) to (%s) without an approved port-out. Confirm with cutoverctl lookup %[1]s and contact the customer. "+
 		"If the port is unauthorized, ask your carrier for a snapback today. If the new network belongs to your own carrier, add it to lookups.providers under %[4]q",
 		n, old.Owner.describe(), t.Owner.describe(), h.ours.Name)
 	var pages int

@@ -148,7 +148,7 @@ func (s *survey) facts(o *order.Order, p *order.Plan, set *Settings) *order.Look
 			case gaining.serves(a):
 				f.NoProof = fmt.Sprintf("the numbers are already on the network of %s, and a port between its resellers does not change the LRN or SPID", gaining.Name)
 			default:
-				f.NoProof = fmt.Sprintf("lookups.providers has no LRN or SPID for %s that can be matched against results from %s", gaining.Name, a.Source)
+				f.NoProof = fmt.Sprintf("lookups.providers lists no LRN or SPID for %s to compare with the results from %s", gaining.Name, a.Source)
 			}
 		}
 		f.Numbers = append(f.Numbers, l)

@@ -77,9 +77,9 @@ func decide(s situation) (votes []cutover.MemberID, actions []action) {
 		}
 		switch {
 		case o.stopping && unheard:
-			actions = append(actions, action{departed, o.edge, "it stopped cleanly and did not return"})
+			actions = append(actions, action{departed, o.edge, "it shut down cleanly and was not restarted"})
 		case s.remove && reachable && 2*current >= members: // a minority does not stop the others
-			actions = append(actions, action{fence, o.edge, "it lost contact with Redis and was fenced"})
+			actions = append(actions, action{fence, o.edge, "it lost contact with Redis and was fenced (told to stop taking calls)"})
 		case 2*agreed > members:
 			actions = append(actions, action{evict, o.edge, fmt.Sprintf("%d of %d edges have had no contact with it, directly or through Redis, for %s", agreed, members, removeAfter)})
 		case o.sinceBeat >= removeAfter+runner.Missing: // votes have had time to arrive
@@ -103,7 +103,7 @@ func (s situation) votesAgainst(edge cutover.MemberID) (n int) {
 func (s situation) obstacle(o observation, reachable bool) string {
 	switch {
 	case !s.remove:
-		return "cutover.silent_edge is set to wait"
+		return "cutover.silent_edge is set to \"wait\""
 	case reachable:
 		return "most edges have lost contact with Redis"
 	case !o.fenceable:

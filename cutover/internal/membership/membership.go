@@ -178,7 +178,8 @@ func (s *Service) carryOut(ctx context.Context, a action) (err error) {
 	case page:
 		key := fmt.Sprintf("edge_silent/%s/%d", a.edge, s.directory.lastBeat(a.edge).Unix())
 		if s.paged[a.edge] != key {
-			text := fmt.Sprintf("%s is not responding and is blocking all cutover changes. It was not removed automatically because %s. Start it, or if it is permanently gone: %s", name, a.reason, a.edge.OffCommand())
+			text := fmt.Sprintf("%s is not responding and is blocking all cutover changes. It was not removed automatically because %s. "+
+				"Start the edge, or if it is permanently gone: %s", name, a.reason, a.edge.OffCommand())
 			if err = s.cfg.Alert(ctx, "fleet", key, docstore.Alert("edge_silent", text)); err == nil {
 				s.paged[a.edge] = key
 			}
@@ -213,7 +214,7 @@ func (s *Service) dropOffEdges(ctx context.Context, view *runner.View, others []
 	ctx, cancel := context.WithTimeout(ctx, view.Committed.Fleet.PrepareTimeout+timeout)
 	defer cancel()
 	_, err := s.cfg.Edge.Remove(ctx, string(self))
-	s.cfg.Log.Failure("cannot remove edges that were declared off", err)
+	s.cfg.Log.Failure("cannot clean up after edges that were removed from the fleet", err)
 }
 
 // errLastEdge is why an edge stays a member when it stops.

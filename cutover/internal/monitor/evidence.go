@@ -91,7 +91,7 @@ func (e *Evidence) Count(ctx context.Context, who, id string, signal order.Signa
 		return order.Verdict{}, err
 	case verdict.Met:
 		// The signal is stored, so it is accepted. The worker retries a flip that fails.
-		e.log.Failure("port confirmed, but cannot flip yet", e.flipIfProven(ctx, st), "cutover", id)
+		e.log.Failure("the port is confirmed, but the cutover cannot flip yet", e.flipIfProven(ctx, st), "cutover", id)
 	case signal.Seen && verdict.News:
 		return verdict, e.alertOnCalls(ctx, st, &verdict)
 	}
@@ -168,7 +168,7 @@ func (e *Evidence) Check(ctx context.Context, pass *docstore.Pass) error {
 	var errs []error
 	for _, st := range missed {
 		id, closed := string(st.ID()), st.Plan().WindowClose.UTC
-		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window of cutover "+id+" closed without a flip; reschedule or cancel it")
+		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window of cutover "+id+" closed without a flip; reschedule or cancel the cutover")
 		if errs = append(errs, err); err == nil {
 			paged[st.ID()] = closed
 		}

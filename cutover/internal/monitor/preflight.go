@@ -143,10 +143,10 @@ func (p *Preflight) protect(ctx context.Context, endangered []*change.State) err
 	}
 	for _, st := range endangered {
 		id, flip, kind := st.ID(), st.FlipTime(), "preflight_failed"
-		text := fmt.Sprintf("%s is down and %s still works. ", st.Plan().Purpose.To(), st.Plan().Purpose.From())
+		text := fmt.Sprintf("%s is down, but %s still works. ", st.Plan().Purpose.To(), st.Plan().Purpose.From())
 		switch {
 		case slices.Contains(held, id):
-			kind, text = "preflight_held", text+fmt.Sprintf("Cutover %s is held. When the outage is over: cutoverctl resume %[1]s", id)
+			kind, text = "preflight_held", text+fmt.Sprintf("Cutover %s is on hold. When the outage is over: cutoverctl resume %[1]s", id)
 		case st.Activated():
 			text += fmt.Sprintf("Cutover %s flips at %s anyway, because the carrier has activated the port.", id, flip.Format(time.RFC3339))
 		default:

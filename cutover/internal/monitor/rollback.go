@@ -237,7 +237,7 @@ func (j *Judge) finishRollback(ctx context.Context, st *change.State, doc docsto
 	kind, text := "auto_rollback_done", fmt.Sprintf("the numbers of cutover %s are routed to %s again", st.ID(), st.Plan().Purpose.From())
 	if r.State, r.Blocked = RollbackDone, failure; failure != "" {
 		r.State, kind = RollbackFailed, "auto_rollback_failed"
-		text = fmt.Sprintf("the automatic rollback of cutover %s failed: %s; check the routing of its numbers and the health of the new side, then decide whether to roll back", st.ID(), failure)
+		text = fmt.Sprintf("the automatic rollback of cutover %s failed: %s. Check the routing of its numbers and the health of the new side, then decide whether to roll back", st.ID(), failure)
 	}
 	_, err := j.record(ctx, st, doc, kind, docstore.Fields{"page": failure != ""}, text)
 	return docstore.IgnoreConflict(err)

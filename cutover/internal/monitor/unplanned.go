@@ -86,7 +86,7 @@ func (u *Unplanned) Report(ctx context.Context, n routing.PublicNumber, known bo
 		of, text := of, advice
 		if doc.Value = *next; overflowed {
 			of, text = "", fmt.Sprintf("in the last 24 hours, calls started arriving for more than %d numbers that have no cutover. "+
-				"Additional numbers are not reported individually. Ask your provider which numbers it routes here and why", MaxDailyAlerts)
+				"Additional numbers are not reported individually. Ask your provider which numbers it routes to you, and why", MaxDailyAlerts)
 		}
 		note = ledger.Note{Kind: UnplannedKind, Who: Author, Order: string(of),
 			Detail: docstore.Detail(docstore.Fields{"text": text, "page": true, "public_number": n.String(), "networks": networks})}
@@ -143,7 +143,7 @@ func explainUnplanned(n routing.PublicNumber, known bool, networks []string, all
 			return o.ID, fmt.Sprintf("%s, but order %s has no cutover%splan an immediate cutover: cutoverctl plan FILE", intro, o.ID, ask)
 		case similar == "":
 			if m := oneDigitOff(o.Numbers, n); m != 0 {
-				similar = fmt.Sprintf(". Order %s has %s, which differs by one digit. If the wrong number was ported, ask the provider for a snapback today", o.ID, m)
+				similar = fmt.Sprintf(". Order %s contains %s, which differs from this number by one digit. If the wrong number was ported, ask the provider for a snapback today", o.ID, m)
 			}
 		}
 	}

@@ -34,7 +34,7 @@ func TestWhatIsSaidOfUnplannedPorts(t *testing.T) {
 		{12025550100, true, "o-7", "cutover c-7 of order o-7 is not armed"},
 		{12025550002, true, "o-again", "order o-again has no cutover"},
 		{12025550003, true, "o-dropped", "order o-dropped was canceled"},
-		{12025550190, false, "", "Order o-7 has +12025550100, which differs by one digit"},
+		{12025550190, false, "", "Order o-7 contains +12025550100, which differs from this number by one digit"},
 		{12025551999, false, "", "sipedge numbers import FILE"},
 		{12025551999, true, "", "the number is not in any order"},
 		{12025550001, true, "", "the number is not in any order"},

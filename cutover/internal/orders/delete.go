@@ -44,7 +44,7 @@ func (s *Service) DeleteOrder(ctx context.Context, who, id, reason string, delet
 	case o.Live != nil:
 		return Errorf(Refused, "cutover %s of order %s is %s; for next steps: cutoverctl status %s", o.Live.Cutover, id, o.Live.Phase, o.Live.Cutover)
 	case !o.Activated.IsZero(), len(doc.Value.RolledBack) > 0:
-		return Errorf(Refused, "order %s cannot be deleted because it has moved numbers and is kept for the audit trail", id)
+		return Errorf(Refused, "order %s cannot be deleted because its numbers have been moved, so it is kept for the audit trail", id)
 	}
 	plans, err := s.plans.All(ctx)
 	if err != nil {

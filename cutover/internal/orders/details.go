@@ -42,7 +42,7 @@ func (s *Service) checkParent(ctx context.Context, id, parent string) error {
 	seen := map[string]bool{} // concurrent edits can form a cycle
 	for at := parent; at != "" && !seen[at]; {
 		if seen[at] = true; at == id {
-			return Errorf(Refused, "order %s cannot be part of itself", id)
+			return Errorf(Refused, "order %s cannot be a parent of itself", id)
 		}
 		d, err := s.details.Get(ctx, at)
 		if err != nil {

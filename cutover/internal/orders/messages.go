@@ -191,7 +191,7 @@ func (m *Messenger) Preview(ctx context.Context, id string, kind order.MessageKi
 	switch {
 	case current && msg.Kind != "":
 	case current:
-		return Preview{}, Errorf(NoMessage, "order %s has no message for its current state", id)
+		return Preview{}, Errorf(NoMessage, "order %s has no customer message for its current state", id)
 	case kind == order.WasRefused:
 		return Preview{}, Errorf(NoMessage, "cannot preview the \"refused\" message: order %s has no open rejection", id)
 	case kind == order.DateIs && o.FOC == nil:
@@ -222,9 +222,9 @@ func (m *Messenger) Resend(ctx context.Context, who, id string, kind order.Messa
 	o, channels := &doc.Value.Order, m.Channels(d)
 	switch current := o.CurrentMessage().Kind; {
 	case current == "":
-		return Errorf(NoMessage, "order %s has no message for its current state", id)
+		return Errorf(NoMessage, "order %s has no customer message for its current state", id)
 	case current != kind:
-		return Errorf(NoMessage, "cannot resend the %s message: the current message for order %s is the %s message", kind, id, current)
+		return Errorf(NoMessage, "cannot resend the %q message: the current message for order %s is the %q message", kind, id, current)
 	case d.Contact == nil || d.Contact.Address == "":
 		return Errorf(MessagesOff, "order %s has no contact; add one with cutoverctl orders contact %s ADDRESS", id, id)
 	case len(channels) == 0 || only != "" && !slices.Contains(channels, only):

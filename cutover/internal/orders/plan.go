@@ -106,7 +106,8 @@ func (s *Service) editOrder(sub *Submission, next order.Order) (err error) {
 		if err != nil {
 			return err
 		}
-		return Errorf(NeedsEvent, "the file has a different %s than order %s, so nothing was changed. If the file is correct, record the change first and plan again: cutoverctl orders tell %s '%s'",
+		return Errorf(NeedsEvent, "the %s value in the file differs from the one in order %s, so nothing was changed. "+
+			"If the file is correct, record the change first and plan again: cutoverctl orders tell %s '%s'",
 			field, current.ID, current.ID, strings.ReplaceAll(string(text), "'", `'\''`))
 	}
 	next.Revision, next.Standing = current.Revision, current.Standing

@@ -243,7 +243,7 @@ func (r *Rehearser) simulate(ctx context.Context, inv *invitation, stage *order.
 
 func (r *Rehearser) placeTestCalls(ctx context.Context, o *order.Order, p *order.Plan, stage *order.Stage) {
 	if r.cfg.TestCall == nil {
-		stage.Uncalled = "this build cannot place test calls; place one to each side manually"
+		stage.Uncalled = "this build cannot place test calls; call both legacy and SpeakOps manually"
 		return
 	}
 	for _, side := range []routing.RoutingAuthority{p.Purpose.From(), p.Purpose.To()} {

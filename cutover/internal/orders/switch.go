@@ -43,7 +43,7 @@ func (s *Service) DraftSwitch(ctx context.Context, sw Switch, inCutover func(rou
 		return ok && r.RoutingAuthority == sw.To && !live
 	})
 	if len(numbers) == 0 {
-		return file, requested, Errorf(Refused, "nothing to switch: %s already serves these numbers", sw.To)
+		return file, requested, Errorf(Refused, "nothing to move: %s already serves these numbers", sw.To)
 	}
 	if r, _ := s.table.Get(numbers[0]); len(customers) == 1 {
 		sw.Customer = r.CustomerAssignment

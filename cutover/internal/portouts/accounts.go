@@ -51,12 +51,12 @@ func (s *Service) SetAccount(ctx context.Context, who, customer string, c Accoun
 			continue
 		}
 		if strings.ContainsFunc(*value, unicode.IsControl) || name == "pin" && len(*value) > maxPINLength {
-			return portout.Account{}, orders.Errorf(orders.Invalid, "%s is too long or contains control characters; use one short line", name)
+			return portout.Account{}, orders.Errorf(orders.Invalid, "the %s field is too long or contains control characters; use one short line of text", name)
 		}
 		changed = append(changed, name)
 	}
 	if slices.Sort(changed); len(changed) == 0 || strings.TrimSpace(customer) == "" {
-		return portout.Account{}, orders.Errorf(orders.Invalid, "specify a customer and at least one of name, zip, account_number and pin")
+		return portout.Account{}, orders.Errorf(orders.Invalid, "specify a customer and at least one of these fields: name, zip, account_number, pin")
 	}
 	doc, err := s.accounts.Update(ctx, accountID(customer), func(doc *docstore.Doc[portout.Account]) (ledger.Note, error) {
 		c.apply(&doc.Value)

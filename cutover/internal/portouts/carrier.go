@@ -124,7 +124,7 @@ func (s *Service) create(ctx context.Context, name, kind string, reported *carri
 		which = fmt.Sprintf("%d numbers, such as %s", len(reported.Numbers), reported.Numbers[0])
 	}
 	return errors.Join(err, s.journal.AlertOrder(ctx, id, "port_out/"+id, "port_out_unanswered",
-		fmt.Sprintf("another carrier has asked %s to port out %s, but an order could not be created; answer request %s (%s) directly with %s", name, which, reported.ID, reported.Key, name)))
+		fmt.Sprintf("another carrier has asked %s to port out %s, but an order could not be created. Respond to request %s (%s) by contacting %s directly", name, which, reported.ID, reported.Key, name)))
 }
 
 // update stores the reported state of a request, and raises an alert if numbers leave without a

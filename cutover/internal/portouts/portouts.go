@@ -109,7 +109,7 @@ func (s *Service) Enter(ctx context.Context, who, id string, in Entry) (err erro
 	switch old := &doc.Value; {
 	case !doc.Exists():
 	case old.ID != r.ID && !delivered(old):
-		return orders.Errorf(orders.Refused, "order %s already has a port-out request, and its answer has not reached %s yet; use a separate order for the new request", id, old.Carrier)
+		return orders.Errorf(orders.Refused, "order %s already has a port-out request, and the response to it has not reached %s yet; use a separate order for the new request", id, old.Carrier)
 	case old.ID == r.ID && (r.ID != "" || !delivered(old)): // without an ID, anything after an answer is a new request
 		r = merge(old, r, in.Received != nil || in.Until != "")
 	}
@@ -210,7 +210,7 @@ func (s *Service) answer(ctx context.Context, who, id string, manual bool, step 
 		case r.Answer != nil && manual:
 			r = r.Told(s.now(), true)
 		case r.Answer != nil && !s.canDeliver(&r):
-			return note, orders.Errorf(Unreachable, "no API access to %s is configured: answer request %s in its portal or by phone before %s, then repeat this command with --told",
+			return note, orders.Errorf(Unreachable, "no API access to %s is configured. Respond to request %s in the carrier's portal or by phone before %s, then repeat this command with --told",
 				r.Carrier, cmp.Or(r.ID, r.Key, id), r.Until)
 		}
 		kind, fields := "port_out_proposed", docstore.Fields{"carrier": r.Carrier, "request": r.ID}

@@ -85,7 +85,7 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	a := r.Answer
 	switch byCarrier := a != nil && a.By.Name == r.Carrier; {
 	case !r.Gone.IsZero():
-		return fmt.Sprintf("%s reports that the numbers of order %s have ported out; plan a cutover with purpose: port_out for them", r.Carrier, id)
+		return fmt.Sprintf("%s reports that the numbers of order %s have ported out; plan a cutover for them with \"purpose: port_out\"", r.Carrier, id)
 	case byCarrier && a.Release:
 		return fmt.Sprintf("%s is releasing the numbers of order %s without an operator's approval. If this is unexpected, call the carrier's porting team immediately (%s)",
 			r.Carrier, id, cmp.Or(r.Key, r.ID))
@@ -99,9 +99,9 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	switch r.StateAt(now) {
 	case portout.Telling:
 		if r.Calls && now.Before(r.Until.UTC) {
-			return fmt.Sprintf("%s will receive %s's answer the next time it polls. The carrier polls every few minutes until %s", r.Carrier, a.By.Name, r.Until)
+			return fmt.Sprintf("%s will receive %s's answer at its next poll. It polls every few minutes until %s", r.Carrier, a.By.Name, r.Until)
 		}
-		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s. Delivery is being retried. You can also answer the carrier directly", r.Carrier, a.By.Name, r.Until)
+		return fmt.Sprintf("%s has not received the answer from %s yet, and the deadline is %s. Delivery is being retried. You can also contact the carrier directly", r.Carrier, a.By.Name, r.Until)
 	case portout.Refused:
 		return fmt.Sprintf("refused by %s: %s", a.By.Name, a.Reason.Text())
 	case portout.Released:
@@ -109,7 +109,8 @@ func Summary(id string, r *portout.Request, now time.Time) string {
 	case portout.Lapsed:
 		return fmt.Sprintf("%s, and the deadline passed at %s. The numbers will port out unless %s still accepts a refusal: cutoverctl orders refuse %s --reason ...", intro, r.Until, r.Carrier, id)
 	case portout.Proposed:
-		return fmt.Sprintf("%s, and %s wants to release them. A second person must confirm with cutoverctl orders release %s. If no one answers, the numbers are released at %s", intro, r.Proposed.By.Name, id, r.Until)
+		return fmt.Sprintf("%s, and %s wants to release them. "+
+			"A second person must confirm with cutoverctl orders release %s. If no one responds, the numbers are released at %s", intro, r.Proposed.By.Name, id, r.Until)
 	}
-	return fmt.Sprintf("%s. If no one answers, the numbers are released at %s. To answer: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
+	return fmt.Sprintf("%s. If no one responds, the numbers are released at %s. To respond: cutoverctl orders refuse %s --reason ..., or cutoverctl orders release %s", intro, r.Until, id, id)
 }

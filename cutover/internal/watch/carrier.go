@@ -212,7 +212,7 @@ func (o *outside) carriers() string { return strings.Join(o.by, " and ") }
 func (o *outside) notEverywhere(placed, failed int) string {
 	text := fmt.Sprintf("the port has not reached every network: %d of the last %d test calls through %s did not arrive directly (%s)", o.elsewhere, o.tried, o.carriers(), o.says)
 	if straight := placed - o.here; straight > failed {
-		text += fmt.Sprintf("; %d of %d direct test calls to the new side were answered", straight-failed, straight)
+		text += fmt.Sprintf("; %d of %d test calls from the edges to the new side were answered", straight-failed, straight)
 	}
 	return text
 }

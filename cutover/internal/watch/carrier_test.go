@@ -95,7 +95,7 @@ func TestJudgeByCarrier(t *testing.T) {
 		{straight: "...", calls: "hhh", want: Works, says: "all 6 test calls succeeded"},
 		{calls: "hhh", want: Works, says: "all 3 test calls succeeded"},
 		{straight: "...", calls: "e", want: Works},
-		{straight: "...", calls: "ee", want: NotEverywhere, says: "2 of the last 2 test calls through acme did not arrive directly (+12025550100: it went elsewhere); 3 of 3 direct test calls to the new side were answered"},
+		{straight: "...", calls: "ee", want: NotEverywhere, says: "2 of the last 2 test calls through acme did not arrive directly (+12025550100: it went elsewhere); 3 of 3 test calls from the edges to the new side were answered"},
 		{straight: "...", calls: "ee", after: time.Hour, want: NotEverywhere, late: true},
 		{calls: "ee", want: NotEverywhere},
 		{straight: "...", calls: "eehehe", want: NotEverywhere},

@@ -125,9 +125,9 @@ func Judge(s *Situation) Verdict {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
 	case len(broken) > 0 && !undecided:
-		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail from there but not from other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
+		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail from there, but not from the other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
-		v.Finding, v.Says = Worse, "calls fail more often than on the old side: "+compared(&v)
+		v.Finding, v.Says = Worse, "calls fail more often than they did on the old side: "+compared(&v)
 	case run.alarming(s.Now):
 		v.Finding, v.Says = Worse, "a caller keeps redialing and cannot get through: "+run.String()
 	case by.fails >= mostFailed:

@@ -52,5 +52,5 @@ func (s streak) alarming(now time.Time) bool {
 }
 
 func (s streak) String() string {
-	return fmt.Sprintf("the last %d calls all failed, counting redials", s.calls)
+	return fmt.Sprintf("the last %d calls all failed, including redials", s.calls)
 }

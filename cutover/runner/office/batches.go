@@ -25,7 +25,7 @@ func (f Office) PreviewBatch(ctx context.Context, by admin.Person, q admin.Batch
 	}
 	switch selects := q.Select != (admin.Selector{}); {
 	case selects == (len(ids) > 0):
-		return view, problem(orders.Errorf(orders.Invalid, "specify either cutover IDs or a selection, but not both"))
+		return view, problem(orders.Errorf(orders.Invalid, "specify either cutover IDs or selection filters, but not both"))
 	case selects:
 		ids, err = f.batches.Select(ctx, action, func(o *order.Order, due time.Time, zone string) bool {
 			return q.Select.Matches(string(o.CustomerAssignment), string(o.LosingProvider), due, zone, f.store.Now())

@@ -135,7 +135,7 @@ func TestApprovalArmsOnlyOnRequest(t *testing.T) {
 	h := newBatchFixture(t)
 	h.plansPorts(inAnHour())
 	h.runsAll(approver, "request", "ok waiting")
-	h.runsAll(approver, "approve", "a second person must give it")
+	h.runsAll(approver, "approve", "a second person must approve")
 	third := admin.Person{Name: "cy", Role: admin.Approver}
 	h.runsAll(third, "approve", "ok armed")
 

@@ -51,7 +51,7 @@ func cancellation(before, after *order.Order) []admin.Notice {
 		n.Next = append(n.Next, admin.Next{Command: fmt.Sprintf(command, args...), For: purpose})
 	}
 	if is != nil {
-		n.Name, n.Text = "cutover_canceling", fmt.Sprintf("canceling the armed cutover %s; it can still flip until the edges confirm the cancellation", was.Cutover)
+		n.Name, n.Text = "cutover_canceling", fmt.Sprintf("the armed cutover %s is being canceled, but it can still flip until the edges confirm the cancellation", was.Cutover)
 		next("see which edge has not responded", "cutoverctl status %s", was.Cutover)
 	}
 	switch {

@@ -218,7 +218,7 @@ func (f Office) LastRehearsal(ctx context.Context, id string) (admin.Rehearsal, 
 	}
 	r, err := f.rehearser.Rehearsals().Get(ctx, id)
 	if err == nil && !r.Exists() {
-		err = admin.NewProblem(http.StatusNotFound, "not_rehearsed", "cutover %s has not been rehearsed: cutoverctl rehearse %s", id, id)
+		err = admin.NewProblem(http.StatusNotFound, "not_rehearsed", "cutover %s has not been rehearsed; run: cutoverctl rehearse %s", id, id)
 	}
 	return rehearsalView(&r.Value, &p.Value.Plan), problem(err)
 }

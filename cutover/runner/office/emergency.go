@@ -55,7 +55,7 @@ func (f Office) emergencyRequest(by admin.Person, in *admin.EmergencyRequest) (r
 		}
 	}
 	if len(r.Numbers) > maxNamedNumbers || len(r.Numbers)+len(r.Cutovers) == 0 {
-		return nil, orders.Errorf(orders.Invalid, "specify cutovers, or between 1 and %d numbers", maxNamedNumbers)
+		return nil, orders.Errorf(orders.Invalid, "specify at least one cutover or number, and no more than %d numbers", maxNamedNumbers)
 	}
 	if in.To == "" {
 		return r, nil

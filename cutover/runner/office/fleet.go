@@ -138,7 +138,7 @@ func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d 
 		return err
 	}
 	if id == f.opts.Runner.Self() {
-		return admin.NewProblem(http.StatusConflict, "refused", "an edge cannot declare itself off; stop this edge and send the request to another edge")
+		return admin.NewProblem(http.StatusConflict, "refused", "an edge cannot remove itself from the fleet; stop this edge and send the request to another edge")
 	}
 	at := slices.IndexFunc(beats, func(b runner.Beat) bool { return b.Edge == id })
 	if at >= 0 && s.Now.Sub(beats[at].At) < runner.Missing && beats[at].Serving {
@@ -153,7 +153,7 @@ func (f Office) DeclareOff(ctx context.Context, by admin.Person, edge string, d 
 	removing, cancel := context.WithTimeout(ctx, change.Timeout/2)
 	defer cancel()
 	_, err = f.opts.Runner.Remove(removing, by.Name)
-	f.store.Log().Failure("cannot remove edges that were declared off", err)
+	f.store.Log().Failure("cannot clean up after edges that were removed from the fleet", err)
 	return nil
 }
 
@@ -189,7 +189,7 @@ func resolveEdge(name string, s *ledger.Status, beats []runner.Beat) (cutover.Me
 	case !there:
 		return "", admin.NewProblem(http.StatusNotFound, "edge_unknown", "edge %.80s not found; to list edges: cutoverctl edges", name)
 	case len(missed) == 0:
-		return "", admin.NewProblem(http.StatusConflict, "edge_alive", "edge %.80s is still running or was already declared off; check: cutoverctl edges", name)
+		return "", admin.NewProblem(http.StatusConflict, "edge_alive", "edge %.80s is still running or was already removed from the fleet; check: cutoverctl edges", name)
 	case len(missed) > 1:
 		return "", admin.NewProblem(http.StatusConflict, "edge_ambiguous", "edge %.80s matches several identities: %v; specify the full identity", name, missed)
 	}

@@ -167,7 +167,7 @@ func (f Office) Tell(ctx context.Context, by admin.Person, id string, event json
 		e.By = cmp.Or(e.By, by.Name)
 		ev = e
 	case order.ArmStarted, order.ArmFailed, order.ArmCommitted, order.CutoverCancelled, order.CancelFailed, order.CutoverFlipped, order.CutoverRolledBack, order.CutoverSettled:
-		err = cmp.Or(err, orders.Errorf(orders.Invalid, "%s is recorded automatically and cannot be submitted", order.EventName(ev)))
+		err = cmp.Or(err, orders.Errorf(orders.Invalid, "the %q event is recorded automatically and cannot be submitted", order.EventName(ev)))
 	}
 	if err == nil {
 		err = f.records.RequireWriter(ctx)

@@ -110,7 +110,7 @@ func intakeStep(o *order.Order) *admin.Next {
 	case submitted && o.NumberType == routing.TollFree:
 		return nextStep("once the losing RespOrg releases the numbers", "orders advance %s released", o.ID)
 	case st == routing.Released:
-		return nextStep("once the routing record is scheduled", "orders advance %s cpr_scheduled", o.ID)
+		return nextStep("once the toll-free routing record (CPR) is scheduled", "orders advance %s cpr_scheduled", o.ID)
 	}
 	return nil
 }

@@ -40,7 +40,8 @@ func (f Office) Depart(ctx context.Context, restart bool) error { return f.membe
 // Degraded returns the conditions of the fleet that need an operator's attention.
 func (f Office) Degraded() (all []admin.Reason) {
 	for _, sw := range f.emergency.Active() {
-		all = append(all, admin.Reason{Because: "emergency", Detail: fmt.Sprintf("an emergency switch by %s routes calls to %s until %s: %s", sw.By, sw.To, sw.Until.Format(time.RFC3339), sw.Reason)})
+		all = append(all, admin.Reason{Because: "emergency", Detail: fmt.Sprintf("an emergency switch set by %s is routing calls to %s until %s: %s",
+			sw.By, sw.To, sw.Until.Format(time.RFC3339), sw.Reason)})
 	}
 	if problem := f.opts.Runner.DiskProblem(); problem != "" {
 		all = append(all, admin.Reason{Because: "disk_full", Detail: problem})
@@ -49,7 +50,8 @@ func (f Office) Degraded() (all []admin.Reason) {
 		all = append(all, admin.Reason{Because: "standby", Detail: "this edge restarted and has not rejoined the fleet; it is routing calls using another edge's copy of the cutover schedule"})
 	}
 	if problems := f.members.Unreachable(); f.members.Removes() && len(problems) > 0 {
-		all = append(all, admin.Reason{Because: "peer_unreachable", Detail: "these edges are running but cannot be reached directly, so they cannot be fenced or removed automatically: " + strings.Join(problems, "; ")})
+		all = append(all, admin.Reason{Because: "peer_unreachable", Detail: "these edges are running but cannot be reached directly, " +
+			"so the fleet cannot automatically stop them from taking calls or remove them: " + strings.Join(problems, "; ")})
 	}
 	return all
 }
@@ -62,7 +64,7 @@ func (f Office) fence(ctx context.Context, edge cutover.MemberID, stated time.Ti
 	case errors.Is(err, membership.ErrUnreachable):
 		return stated, nil
 	case err != nil:
-		return stated, admin.NewProblem(http.StatusConflict, "edge_alive", "cannot declare %s off: %s. Stop it first", edge.Name(), err)
+		return stated, admin.NewProblem(http.StatusConflict, "edge_alive", "cannot remove %s from the fleet: %s. Stop it first", edge.Name(), err)
 	}
 	return stopped, nil
 }

@@ -106,7 +106,7 @@ func (c *Client) send(ctx context.Context, todo []carrier.Request) error {
 			return err
 		}
 	}
-	return fmt.Errorf("gave up on the operation at %s after %d API requests", c.account.Carrier, maxAnswers)
+	return fmt.Errorf("%s did not complete the operation within %d API requests", c.account.Carrier, maxAnswers)
 }
 
 func (c *Client) sendOne(ctx context.Context, one *carrier.Request) ([]byte, error) {

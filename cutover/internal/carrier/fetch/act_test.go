@@ -29,7 +29,7 @@ func TestCarriersActivate(t *testing.T) {
 		{"bandwidth", "+12025550100", "FOC", true, due, "PUT /v2/accounts/20/portins/77/activationStatus"},
 		{"bandwidth", "+12025550100", "FOC", true, due.Add(11 * time.Hour), "between 5:00 and 22:00"},
 		{"sinch", "+12025550100", "CONFIRMED", true, due, "POST /v2/projects/20/orders/portIns/77/activate"},
-		{"sinch", "+12025550100", "CONFIRMED", false, due, "all numbers must activate together"},
+		{"sinch", "+12025550100", "CONFIRMED", false, due, "must all be activated together"},
 		{"twilio", "+12025550100", "In Progress", true, due, "cannot activate order"},
 	} {
 		sim := carriersim.New(c.kind, "secret")

@@ -22,7 +22,7 @@ type TokenError struct {
 }
 
 func (e *TokenError) Error() string {
-	why := "the response is not a token"
+	why := "the response does not contain a token"
 	if e.Status != 0 {
 		why = refusal(e.Status, e.Code)
 	}

@@ -35,7 +35,7 @@ const sampleSize = 5
 // Diagnose verifies an account with GET requests, apart from the one for an OAuth token.
 func (c *Client) Diagnose(ctx context.Context) []Step {
 	if !c.ListsOrders() {
-		return []Step{{Name: "orders", Result: Skipped, Summary: "this carrier type cannot list orders; try cutoverctl orders import CARRIER:ORDER --dry-run"}}
+		return []Step{{Name: "orders", Result: Skipped, Summary: "orders cannot be listed for this type of carrier; to test with one order: cutoverctl orders import CARRIER:ORDER --dry-run"}}
 	}
 	orders, err := c.Orders(ctx)
 	var token *TokenError
@@ -101,7 +101,7 @@ func listStep(orders []carrier.Listed) Step {
 	s := Step{Name: "orders", Result: Passed, Summary: fmt.Sprintf("%d listed, %d open", len(orders), open)}
 	if len(unknown) > 0 {
 		s.Result = Warning
-		s.Summary += fmt.Sprintf("; unknown statuses %q: map them under states in carriers.accounts", slices.Sorted(maps.Keys(unknown)))
+		s.Summary += fmt.Sprintf("; unknown statuses %q: map them under the \"states\" key in carriers.accounts", slices.Sorted(maps.Keys(unknown)))
 	}
 	return s
 }

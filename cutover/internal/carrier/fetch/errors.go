@@ -62,7 +62,7 @@ func (e *RefusedError) Error() string {
 	if e.isOrder() && (e.Status == http.StatusNotFound || e.Status == http.StatusGone) {
 		return fmt.Sprintf("%s has no port order %s; check the ID, and that the order belongs to the configured account", e.Carrier, e.ID)
 	}
-	return fmt.Sprintf("%s returned %s to %s", e.Carrier, refusal(e.Status, e.Why), what) + cure(e.Status, e.Why)
+	return fmt.Sprintf("%s returned %s in response to %s", e.Carrier, refusal(e.Status, e.Why), what) + cure(e.Status, e.Why)
 }
 
 // Values of RefusedError.ID for requests that are not about one order.
@@ -105,7 +105,7 @@ func cure(status int, why string) string {
 	case status == http.StatusUnauthorized, status == http.StatusForbidden:
 		return "; check the credentials in carriers.accounts and their permissions at the carrier"
 	case status >= 300 && status < 400, why == "":
-		return "; check that url in carriers.accounts points to the carrier's API"
+		return "; check that the URL in carriers.accounts points to the carrier's API"
 	}
 	return ""
 }
@@ -129,9 +129,9 @@ func (c *Client) unread(body []byte, err error) error {
 	case !errors.As(err, &object) && !errors.As(err, &typed) && !errors.As(err, &tree) && !errors.As(err, &element) && !errors.Is(err, io.EOF):
 		return err
 	case len(bytes.TrimSpace(body)) == 0:
-		return wrong("returned an empty response; try again, and check that url in carriers.accounts points to the carrier's API")
+		return wrong("returned an empty response; try again, and check that the URL in carriers.accounts points to the carrier's API")
 	case carrier.IsPage(body):
-		return wrong("returned a web page; check that url in carriers.accounts points to the carrier's API")
+		return wrong("returned a web page; check that the URL in carriers.accounts points to the carrier's API")
 	case object != nil && object.Offset >= int64(len(body)), tree != nil && tree.Msg == "unexpected EOF":
 		return wrong(fmt.Sprintf("returned a response that was cut off after %d bytes; try again", len(body)))
 	}
@@ -139,5 +139,5 @@ func (c *Client) unread(body []byte, err error) error {
 	if typed != nil { // its own text shows how this program is written
 		what = fmt.Sprintf("unexpected %s at %q", typed.Value, typed.Field)
 	}
-	return wrong("returned an unexpected response (" + what + "); check type and url in carriers.accounts")
+	return wrong("returned an unexpected response (" + what + "); check the carrier's type and URL in carriers.accounts")
 }

@@ -113,7 +113,7 @@ func TestAnswersThatLeadAstray(t *testing.T) {
 			fmt.Fprint(w, `{"data":{"id":"77","status":{"value":"draft"},"porting_phone_numbers_count":1}}`)
 		}, "returned too many pages"},
 		"too long":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat(" ", maxAnswer+1)) }, "more than 8 MiB"},
-		"not json":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<html>") }, "returned a web page; check that url"},
+		"not json":  {func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<html>") }, "returned a web page; check that the URL"},
 		"forbidden": {func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }, "check the credentials in carriers.accounts"},
 	} {
 		if _, err := client(t, "telnyx", c.answer).Port(t.Context(), "77"); err == nil || !strings.Contains(err.Error(), c.says) {
