@@ -120,7 +120,7 @@ func newAPI(s *Server, version string) *API {
 			OpenAPI: "3.1.0",
 			Info: &huma.Info{Title: "sipedge admin API", Version: version,
 				Description: "Monitor and manage an edge, its numbers, port orders and cutovers. Errors are returned as application/problem+json (RFC 9457): " +
-					"the because field is a stable error code, and the detail field explains how to fix the error."},
+					"the \"because\" field is a stable error code, and the \"detail\" field explains how to fix the error."},
 			Components: &huma.Components{
 				Schemas: huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer),
 				SecuritySchemes: map[string]*huma.SecurityScheme{"token": {Type: "http", Scheme: "bearer",

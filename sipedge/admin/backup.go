@@ -27,7 +27,7 @@ type Backups interface {
 // RestoreOf is the head of a backup.
 type RestoreOf struct {
 	At         time.Time       `json:"at" doc:"When the backup was created."`
-	Generation uint64          `json:"generation" doc:"A counter that increases when Redis restarts or fails over, as recorded in the backup."`
+	Generation uint64          `json:"generation" doc:"The value, at the time of the backup, of a counter that increases whenever Redis restarts or fails over."`
 	Committed  json.RawMessage `json:"committed" doc:"The fleet's cutover schedule at the time of the backup."`
 	Journal    string          `json:"journal,omitempty" maxLength:"128" doc:"The ID and hash of the last journal entry in the backup."`
 }
@@ -41,8 +41,8 @@ type RestorePlan struct {
 // RestoredNumbers is what became of some number records.
 type RestoredNumbers struct {
 	Written int             `json:"written"`
-	Kept    int             `json:"kept" doc:"Records skipped because Redis or this edge has a newer version."`
-	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"Skipped records whose current routing_authority differs from the value in the backup."`
+	Kept    int             `json:"kept" doc:"How many number records were skipped because Redis or this edge has a newer version."`
+	Differ  []DifferentSide `json:"differ" nullable:"false" doc:"The number records that were skipped and whose current routing_authority differs from the value in the backup."`
 }
 
 // DifferentSide is a number that another side holds than in the backup.
@@ -76,7 +76,7 @@ type RestoringDocument struct {
 // RestoredDocuments counts them.
 type RestoredDocuments struct {
 	Written int `json:"written"`
-	Kept    int `json:"kept" doc:"Documents skipped because their ID already exists in Redis."`
+	Kept    int `json:"kept" doc:"How many documents were skipped because their IDs already exist in Redis."`
 }
 
 // Bounds of a part of a backup.
@@ -97,7 +97,7 @@ func BackupBy(b Backups) Resource {
 		handle(a, plan, func(ctx context.Context, in *struct{ Body RestoreOf }) (RestorePlan, error) {
 			return b.PlanRestore(ctx, in.Body)
 		})
-		handle(a, op("restore-numbers", "numbers", "Restore number records from a backup, keeping newer ones"),
+		handle(a, op("restore-numbers", "numbers", "Restore number records from a backup without overwriting newer records"),
 			func(ctx context.Context, in *struct{ Body RestoringNumbers }) (RestoredNumbers, error) {
 				out, err := b.RestoreNumbers(ctx, in.Body.Rows)
 				out.Differ = some(out.Differ)

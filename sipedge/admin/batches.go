@@ -18,8 +18,8 @@ const MaxBatch = 500
 
 // BatchAction is the part that a preview and its batch have in common.
 type BatchAction struct {
-	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately."`
-	At     string `json:"at,omitempty" maxLength:"100" doc:"The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date." example:"22:00 America/Chicago"`
+	Action string `json:"action" enum:"rehearse,request,approve,approve_rollback,arm,move,flip,cancel,rollback,hold,resume,reschedule" doc:"The action to run. The \"request\" action lints and rehearses each cutover, then requests approval to arm it. If approval by a second person is not required, that action arms the cutover immediately."`
+	At     string `json:"at,omitempty" maxLength:"100" doc:"The new flip time for the \"move\" and \"reschedule\" actions. Rescheduling defaults to the FOC date." example:"22:00 America/Chicago"`
 }
 
 // BatchQuery asks what an action would do to the named or the selected cutovers.
@@ -39,7 +39,7 @@ type PreviewItem struct {
 	Proposal
 	Customer string    `json:"customer_assignment,omitempty"`
 	Details  []string  `json:"details,omitempty" doc:"Important details to show with a summary, such as an automatic rollback or accepted warnings."`
-	Warnings []Finding `json:"warnings,omitempty" doc:"Lint warnings that must be accepted to request approval."`
+	Warnings []Finding `json:"warnings,omitempty" doc:"The lint warnings that you must accept before you can request approval."`
 	Arms     bool      `json:"arms,omitempty" doc:"Whether the action also arms the cutover."`
 }
 
@@ -54,8 +54,8 @@ type Batch struct {
 // BatchItem is one cutover of a Batch.
 type BatchItem struct {
 	Cutover  string   `json:"cutover" minLength:"1" maxLength:"128"`
-	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest returned by the preview. The action fails for this cutover if the cutover has changed since the preview."`
-	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"The finding codes of the warnings to accept. Used only when action is set to request."`
+	Digest   string   `json:"digest" minLength:"64" maxLength:"64" doc:"The digest returned by the preview. If this cutover has changed since the preview, the action on it fails."`
+	Warnings []string `json:"warnings,omitempty" maxItems:"64" doc:"The finding codes of the warnings to accept. Used only with the \"request\" action."`
 }
 
 // BatchReport is the outcome of a Batch.
@@ -67,7 +67,7 @@ type BatchReport struct {
 // BatchResult is the outcome for one cutover.
 type BatchResult struct {
 	Cutover string `json:"cutover"`
-	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. A value of unknown means that Redis did not confirm the change. In that case, retrieve the cutover to check its state."`
+	Status  string `json:"status" enum:"ok,failed,unknown" doc:"The result. The value \"unknown\" means that Redis did not confirm the change. In that case, retrieve the cutover to check its state."`
 	Done    string `json:"done,omitempty" doc:"The last step that succeeded." example:"armed"`
 	Detail  string `json:"detail,omitempty" doc:"The reason for the failure, or a warning."`
 }
@@ -77,7 +77,7 @@ type Switch struct {
 	Numbers  []string `json:"numbers,omitempty" maxItems:"100000" doc:"Phone numbers and number ranges."`
 	Customer string   `json:"customer,omitempty" maxLength:"256" doc:"Include all of this customer's numbers."`
 	To       string   `json:"to" enum:"speakops,legacy"`
-	At       string   `json:"at,omitempty" maxLength:"100" doc:"When to switch. Default: as soon as the cutover is armed." example:"22:00 America/Chicago"`
+	At       string   `json:"at,omitempty" maxLength:"100" doc:"When to change the routing. Default: as soon as the cutover is armed." example:"22:00 America/Chicago"`
 	Reason   string   `json:"reason" minLength:"1" maxLength:"256"`
 }
 
@@ -112,12 +112,13 @@ func BatchesBy(d BatchDesk) Resource {
 				return p, err
 			})
 		handle(a, Op{ID: "run-batch", Method: http.MethodPost, Path: "/v1/batches", Tag: "cutovers", Errors: []int{422, 503}, Within: batchTimeout, MaxBody: 1 << 20,
-			Summary: "Run an action on multiple cutovers", Text: "Each cutover is checked and reported separately. All routing changes are applied atomically. Approving requires the approver role."},
+			Summary: "Run an action on multiple cutovers",
+			Text:    "Each cutover is checked separately and has its own result. The routing changes of all cutovers that pass are then applied in one atomic step. Approving requires the approver role."},
 			func(ctx context.Context, in *struct{ Body Batch }) (BatchReport, error) {
 				return d.RunBatch(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "plan-switch", Method: http.MethodPost, Path: "/v1/switches", Tag: "cutovers", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
-			Summary: "Plan a routing change without a port order", Text: "To arm the resulting cutover, run a batch with action set to request. Nothing is saved if lint finds an error."},
+			Summary: "Plan a routing change without a port order", Text: "To arm the resulting cutover, run a batch with the \"request\" action. If lint finds an error, the cutover is not saved."},
 			func(ctx context.Context, in *struct{ Body Switch }) (PlannedSwitch, error) {
 				s, err := d.PlanSwitch(ctx, Asker(ctx), in.Body)
 				s.Cutover.inZone()

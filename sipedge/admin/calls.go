@@ -37,7 +37,7 @@ type CallFilter struct {
 	Trunk   string    `query:"trunk" maxLength:"128"`
 	Gateway string    `query:"gateway" maxLength:"128" doc:"The gateway that answered the call, or the last gateway that was tried."`
 	Route   string    `query:"route" maxLength:"128"`
-	Side    string    `query:"routing_authority" enum:"legacy,speakops,none" doc:"The side that calls were routed to. Use none for calls that the edge rejected."`
+	Side    string    `query:"routing_authority" enum:"legacy,speakops,none" doc:"Where the calls were routed. Use \"none\" to select calls that the edge rejected."`
 	Code    string    `query:"code" pattern:"^([1-6][0-9][0-9]|[1-6]xx|)$" doc:"A final response code, such as 486, or a class, such as 4xx."`
 	Because string    `query:"because" maxLength:"64" doc:"The reason code of the routing decision."`
 	Outcome string    `query:"outcome" maxLength:"64" doc:"The call outcome."`
@@ -134,8 +134,9 @@ func capture(a *API, k CallKeeper) {
 // followCalls tells of calls as their final responses go out.
 func followCalls(a *API, k CallKeeper) {
 	op := a.operation(Op{ID: "follow-calls", Method: http.MethodGet, Path: "/v1/calls/live", Tag: "calls", Errors: []int{503},
-		Summary: "Stream calls as server-sent events",
-		Text:    "For each final response, the stream sends a call event that contains a Call object. A gap event reports how many calls were skipped because the client could not keep up."})
+		Summary: "Stream call results as server-sent events",
+		Text: "For each final response, the stream sends an event named \"call\" that contains a Call object. " +
+			"An event named \"gap\" reports how many calls were skipped because the client could not keep up."})
 	r := op.Metadata[ruleKey].(rule)
 	r.stream = true
 	op.Metadata[ruleKey] = r
@@ -144,7 +145,7 @@ func followCalls(a *API, k CallKeeper) {
 	huma.Register(a.huma, op, func(_ context.Context, in *CallFilter) (*huma.StreamResponse, error) {
 		f := k.Follow(in.filter())
 		if f == nil {
-			return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "too many call streams are open; close one or try again later").RetryAfter(5 * time.Second)
+			return nil, NewProblem(http.StatusServiceUnavailable, "too_many_streams", "too many clients are streaming call events; close one of the streams or try again later").RetryAfter(5 * time.Second)
 		}
 		return &huma.StreamResponse{Body: func(ctx huma.Context) {
 			defer k.Unfollow(f)

@@ -60,7 +60,7 @@ type carrierOrdersQuery struct {
 func CarrierAccountsOf(c CarrierAccounts) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "check-carriers", Method: http.MethodPost, Path: "/v1/carriers/check", Tag: "orders", Errors: []int{404, 422}, Within: time.Minute, Reads: true, Role: Operator,
-			Summary: "Check the credentials, order parsing and webhook setup of carrier accounts (read-only)"},
+			Summary: "Check each carrier account's credentials and webhook setup, and whether its orders can be parsed (read-only)"},
 			func(ctx context.Context, in *struct{ Body CarrierSelection }) (CarrierChecks, error) {
 				return c.CheckCarriers(ctx, in.Body.Carrier)
 			})

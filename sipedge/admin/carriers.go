@@ -21,9 +21,9 @@ type OrderImport struct {
 	Order          string `json:"order,omitempty" maxLength:"64" doc:"The ID for the new order, or the ID of an existing order to link to the carrier's order. Default: CARRIER-ORDER." example:"o-1007"`
 	Customer       string `json:"customer_assignment,omitempty" maxLength:"256" doc:"The customer. Default: the value in the number records, or else the customer reference on the carrier's order."`
 	LosingProvider string `json:"losing_provider,omitempty" maxLength:"256" doc:"The losing provider. Default: the value in the number records, or else the provider reported by the carrier."`
-	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Create missing number records. Numbers that have not ported yet are routed to the legacy side."`
+	AddNumbers     bool   `json:"add_numbers,omitempty" doc:"Create any missing number records. The new records route numbers that have not ported yet to the legacy side."`
 	TakeNumbers    bool   `json:"take_numbers,omitempty" doc:"Replace the numbers of an existing order with the carrier's current list. This invalidates approvals for the old list."`
-	Bulk           bool   `json:"bulk,omitempty" doc:"Marks the request as part of a bulk import. The order is rejected if any of its numbers is in another open order, and an unknown losing provider is allowed."`
+	Bulk           bool   `json:"bulk,omitempty" doc:"Marks the request as part of a bulk import. A bulk import accepts an order whose losing provider is unknown, but rejects an order that shares a number with another open order."`
 	DryRun         bool   `json:"dry_run,omitempty" doc:"Preview the import without saving anything."`
 }
 
@@ -33,7 +33,7 @@ type CarrierOrder struct {
 	ID         string         `json:"id" doc:"The carrier's order ID."`
 	SupportKey string         `json:"support_key,omitempty" doc:"The reference number to give the carrier's porting team."`
 	Parent     string         `json:"parent,omitempty" doc:"The parent order or group from which this order was split."`
-	Others     []string       `json:"others,omitempty" doc:"Related carrier orders from the same submission that have not been imported."`
+	Others     []string       `json:"others,omitempty" doc:"Other carrier orders that were submitted with this order but have not been imported."`
 	Status     string         `json:"status,omitempty" doc:"The status reported by the carrier." example:"foc-date-confirmed"`
 	Fetched    *time.Time     `json:"fetched,omitempty" doc:"When the status was last fetched from the carrier."`
 	Problem    string         `json:"problem,omitempty" doc:"Why the local order is out of sync with the carrier's order."`

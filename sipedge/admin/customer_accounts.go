@@ -30,7 +30,7 @@ type CustomerAccountChange struct {
 
 // PortOutReview is the data that the gaining carrier submitted, compared with the customer's record.
 type PortOutReview struct {
-	Customer string         `json:"customer_assignment,omitempty" doc:"The customer that owns the numbers. If they do not all belong to one customer, this is omitted and nothing is compared."`
+	Customer string         `json:"customer_assignment,omitempty" doc:"The customer that owns the numbers. Omitted unless one customer owns them all. If omitted, the request is not compared with a record."`
 	Fields   []PortOutField `json:"fields"`
 }
 
@@ -38,7 +38,7 @@ type PortOutReview struct {
 type PortOutField struct {
 	Field  string `json:"field" enum:"name,zip,account_number,pin,authorized_name,address,requested_foc,pon,lsr"`
 	Sent   string `json:"sent,omitempty" doc:"The value that the gaining carrier submitted. Always omitted for the PIN."`
-	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"Whether the submitted value matches the customer record. Applies to name, zip, account_number and pin. A value of not_checked means that the PIN on file changed after the request arrived."`
+	Result string `json:"result,omitempty" enum:"match,mismatch,not_sent,not_on_file,not_checked" doc:"Whether the submitted value matches the customer record. Applies only to the name, ZIP code, account number and PIN. The value \"not_checked\" means that the PIN on file changed after the request arrived."`
 }
 
 // CustomerPath names a customer.

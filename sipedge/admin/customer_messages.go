@@ -38,7 +38,7 @@ type MessageResend struct {
 
 // StatusLink is the link to the customer's status page for one order.
 type StatusLink struct {
-	State string     `json:"state" enum:"off,none,active,revoked" doc:"The state of the link. off: customers.status_page.url is not set. none: the link will be created when the first message is sent."`
+	State string     `json:"state" enum:"off,none,active,revoked" doc:"The link state: \"off\" if customers.status_page.url is not set, or \"none\" until the first message creates the link."`
 	URL   string     `json:"url,omitempty" doc:"The status page URL, if the link is active. Anyone with the URL can view the page."`
 	By    string     `json:"by,omitempty" doc:"The operator who created or revoked the link. Omitted if the link was created automatically."`
 	At    *time.Time `json:"at,omitempty" doc:"When the link was created or revoked."`
@@ -74,7 +74,7 @@ func CustomerMessagesBy(m CustomerMessenger) Resource {
 				return m.ReplaceStatusLink(ctx, Asker(ctx), in.Order)
 			})
 		handle(a, Op{ID: "revoke-status-link", Method: http.MethodPost, Path: link + "/revoke", Tag: "orders", Errors: []int{404, 503},
-			Summary: "Revoke the link to the customer's status page", Text: "Messages omit the link until a new link is created."},
+			Summary: "Revoke the link to the customer's status page", Text: "Messages to the customer do not include a link until a new one is created."},
 			func(ctx context.Context, in *OrderPath) (StatusLink, error) {
 				return m.RevokeStatusLink(ctx, Asker(ctx), in.Order)
 			})

@@ -18,12 +18,12 @@ type CutoverCallReader interface {
 
 // CutoverCalls is what became of the calls to the numbers of a cutover, on every edge.
 type CutoverCalls struct {
-	Seconds []CallSecond  `json:"seconds" nullable:"false" doc:"Call counts per second, edge and side. Seconds with no calls are omitted."`
+	Seconds []CallSecond  `json:"seconds" nullable:"false" doc:"The call counts for each one-second interval, by edge and by side (legacy or SpeakOps). Intervals with no calls are omitted."`
 	Notable []NotableCall `json:"notable" nullable:"false" doc:"Recent calls that failed, were delayed, or failed over between legacy and SpeakOps, newest first."`
 	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side (legacy and SpeakOps). Exceptions to normal routing, such as failovers, are excluded."`
 	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
 	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
-	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Unchanged entries are omitted from the seconds field, and the notable field is empty if it has not changed."`
+	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. In that case, the \"seconds\" field omits unchanged entries, and the \"notable\" field is empty unless it has changed."`
 }
 
 // SideCall is a call that a side got.
@@ -40,13 +40,13 @@ type SideCall struct {
 type CallSecond struct {
 	At       time.Time `json:"at" doc:"The time of the last call in this one-second interval, according to the Redis clock."`
 	Edge     string    `json:"edge"`
-	Side     string    `json:"routing_authority" enum:"legacy,speakops,none" doc:"The side that the calls were routed to, or none if the edge rejected them."`
+	Side     string    `json:"routing_authority" enum:"legacy,speakops,none" doc:"Where the calls were routed. The value is \"none\" if the edge rejected them."`
 	Calls    int       `json:"calls"`
 	Answered int       `json:"answered,omitempty"`
 	Busy     int       `json:"busy,omitempty" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int       `json:"failed,omitempty"`
 	Held     int       `json:"held,omitempty" doc:"Calls that were delayed while the edge waited for a DNS lookup or determined whether the flip time had passed."`
-	Rescued  int       `json:"rescued,omitempty" doc:"Calls that failed on the other side (legacy or SpeakOps) and were retried on this side."`
+	Rescued  int       `json:"rescued,omitempty" doc:"Calls that were retried on this side (legacy or SpeakOps) after they failed on the other side."`
 	OneWay   int       `json:"one_way,omitempty" doc:"Calls with one-way audio. Detected only when the edge relays the media."`
 	Short    int       `json:"short,omitempty" doc:"Answered calls that ended within five seconds."`
 	Repeated int       `json:"repeated,omitempty" doc:"How many of the failed, one-way and short calls were redials (same caller and number within ten minutes)."`
@@ -67,7 +67,7 @@ type NotableCall struct {
 type cutoverCallsIn struct {
 	CutoverPath
 	Since  time.Time `query:"since" doc:"Return only calls routed at or after this time. Default: all stored calls."`
-	Cursor string    `query:"cursor" maxLength:"64" doc:"The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since."`
+	Cursor string    `query:"cursor" maxLength:"64" doc:"The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with the \"since\" parameter."`
 }
 
 // CutoverCallsOf shows what became of calls around a cutover.
@@ -82,7 +82,7 @@ func CutoverCallsOf(r CutoverCallReader) Resource {
 				case in.Cursor == "":
 					c = r.CutoverCalls(in.Cutover, in.Since)
 				case !in.Since.IsZero():
-					return c, NewProblem(http.StatusUnprocessableEntity, "invalid", "since and cursor are mutually exclusive; send only one")
+					return c, NewProblem(http.StatusUnprocessableEntity, "invalid", "the \"since\" and \"cursor\" parameters cannot be combined; send only one")
 				default:
 					c = r.ChangedCalls(in.Cutover, in.Cursor)
 				}

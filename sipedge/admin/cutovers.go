@@ -35,15 +35,15 @@ type Cutover struct {
 	Plan      uint64       `json:"plan_revision" doc:"The plan's version, incremented on every edit."`
 	Author    string       `json:"author" doc:"The operator who last edited the plan. A different person must approve the plan."`
 	Approvals []Approval   `json:"approvals,omitempty"`
-	Revision  *RevisionRef `json:"revision,omitempty" doc:"The current version of the fleet's cutover schedule, if it includes this cutover."`
+	Revision  *RevisionRef `json:"revision,omitempty" doc:"The current version of the fleet's cutover schedule. Omitted unless the schedule includes this cutover."`
 	Pending   *Pending     `json:"pending,omitempty" doc:"A schedule change that includes this cutover and is waiting for confirmation from the edges."`
-	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first call that the new side answered, or the first failed call if none has been answered."`
+	FirstCall *FirstCall   `json:"first_call,omitempty" doc:"The first call that was answered after the flip. If no call has been answered yet, this is the first call that failed."`
 	Rehearsed *time.Time   `json:"rehearsed,omitempty" doc:"When the current plan last passed a rehearsal."`
 	Untested  string       `json:"untested,omitempty" doc:"The edges that did not place a test call in the last successful rehearsal, and the reason."`
 	E911Open  bool         `json:"e911_open,omitempty" doc:"True if the cutover is armed or has flipped, but the E911 address of its numbers is not confirmed."`
-	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the new side during the monitoring period after the flip."`
+	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the side (legacy or SpeakOps) that the numbers moved to, during the monitoring period after the flip."`
 	Next      []Next       `json:"next,omitempty" doc:"Suggested next commands, with the most common first."`
-	Held      *Hold        `json:"held,omitempty" doc:"Set if the cutover is on hold. It stays armed but does not flip until it is resumed."`
+	Held      *Hold        `json:"held,omitempty" doc:"Present if the cutover is on hold. A cutover on hold stays armed but does not flip until it is resumed."`
 	Requested string       `json:"requested_by,omitempty" doc:"The operator who requested approval. The cutover is armed as soon as it is approved."`
 }
 
@@ -57,15 +57,15 @@ type Next struct {
 type Watch struct {
 	Finding  string       `json:"finding" enum:"too_few_calls,works,worse,one_edge,broken,not_everywhere" doc:"The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."`
 	Says     string       `json:"says"`
-	Unsure   bool         `json:"unsure,omitempty" doc:"True if some recent calls failed, but too few to be conclusive. In that case, the finding field never has the value works."`
+	Unsure   bool         `json:"unsure,omitempty" doc:"True if some recent calls failed, but too few to be conclusive. In that case, the \"finding\" field is never \"works\"."`
 	Over     bool         `json:"over,omitempty" doc:"True if monitoring has ended, so the result may be out of date."`
 	Since    time.Time    `json:"since" doc:"When this monitoring result was first reported."`
 	Judged   time.Time    `json:"judged" doc:"When the statistics were collected."`
 	Until    time.Time    `json:"until" doc:"When monitoring ends."`
-	Before   WatchedCalls `json:"before" doc:"Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included."`
-	After    WatchedCalls `json:"after" doc:"Statistics for customer calls on the new side since the flip."`
+	Before   WatchedCalls `json:"before" doc:"Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If those periods had fewer than 20 calls, the two hours before the flip are also included."`
+	After    WatchedCalls `json:"after" doc:"Statistics for customer calls since the flip, on the side that the numbers moved to."`
 	Tests    []WatchTests `json:"tests,omitempty"`
-	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The auto-rollback state. allowed: not started. acts: running. acted: done. Omitted unless the plan sets rollback.auto."`
+	Rollback string       `json:"rollback,omitempty" enum:"allowed,acts,acted,failed" doc:"The state of the automatic rollback: \"allowed\" (not started), \"acts\" (running), \"acted\" (done) or \"failed\". Omitted unless the plan sets rollback.auto."`
 	Because  string       `json:"because,omitempty" doc:"Why the automatic rollback did not happen."`
 }
 
@@ -96,7 +96,7 @@ type CarrierTests struct {
 	Failed    int    `json:"failed,omitempty" doc:"Test calls that reached an edge but then failed because the new side did not answer or there was no audio."`
 	Elsewhere int    `json:"elsewhere,omitempty" doc:"Test calls that never reached an edge because the PSTN routed them elsewhere or reported the number as unassigned."`
 	Uncarried int    `json:"uncarried,omitempty" doc:"Test calls that were inconclusive because the carrier rejected them or did not respond."`
-	Unclear   int    `json:"unclear,omitempty" doc:"Calls whose destination could not be determined."`
+	Unclear   int    `json:"unclear,omitempty" doc:"Test calls for which it is unknown whether they reached an edge."`
 	Last      string `json:"last,omitempty" doc:"The error from the most recent unsuccessful call."`
 	Uncalled  string `json:"uncalled,omitempty" doc:"Why the most recent test call could not be placed."`
 }
@@ -138,7 +138,7 @@ type FirstCall struct {
 	Edge   string    `json:"edge"`
 	At     time.Time `json:"at"`
 	Call   string    `json:"call"`
-	Failed string    `json:"failed,omitempty" doc:"Why the call failed. Set only if the new side has not answered any call yet." example:"gateways_failed"`
+	Failed string    `json:"failed,omitempty" doc:"Why the call failed. Present only if no call has been answered since the flip." example:"gateways_failed"`
 }
 
 // Proposal is what an action would change, complete: who approves it approves
@@ -155,7 +155,7 @@ type Proposal struct {
 	Steps    []StepOf `json:"steps" nullable:"false" doc:"The routing schedule after the change. Empty if the exact time will not be known until the change is accepted."`
 	Earliest string   `json:"earliest,omitempty" doc:"How soon the change takes effect, as text. For example: 3s after it is accepted."`
 	Says     []string `json:"says" nullable:"false" doc:"A human-readable description of the changes."`
-	Approved string   `json:"approved_before_by,omitempty" doc:"The previous approver. Set only if the proposal has changed since it was approved."`
+	Approved string   `json:"approved_before_by,omitempty" doc:"The previous approver. Present only if the proposal has changed since it was approved."`
 	Since    []string `json:"changed_since,omitempty" doc:"What has changed since the last approval."`
 	Hinders  []string `json:"hinders" nullable:"false" doc:"Problems that currently block the action, and how to fix them."`
 }
@@ -194,7 +194,7 @@ type CutoverPath struct {
 type ProposalQuery struct {
 	CutoverPath
 	Action string `query:"action" required:"true" enum:"arm,cancel,move,flip,rollback"`
-	At     string `query:"at" maxLength:"100" doc:"The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."`
+	At     string `query:"at" maxLength:"100" doc:"The new flip time for the \"move\" action: an RFC 3339 timestamp, or a local time and time zone."`
 }
 
 // CutoversOf shows cutovers, and what may be done with them.
@@ -220,7 +220,7 @@ func CutoversOf(d CutoverReader) Resource {
 			Summary: "Preview the effect of an action on a cutover"},
 			func(ctx context.Context, in *ProposalQuery) (Proposal, error) {
 				if (in.Action == "move") != (in.At != "") {
-					return Proposal{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "the at parameter is required for the move action and is not allowed for other actions")
+					return Proposal{}, NewProblem(http.StatusUnprocessableEntity, "invalid", "the \"at\" parameter is required for the \"move\" action and is not allowed for other actions")
 				}
 				p, err := d.Proposal(ctx, in.Cutover, in.Action, in.At)
 				p.inZone()

@@ -82,7 +82,7 @@ type Rehearsal struct {
 // RehearsalStage is one edge's part.
 type RehearsalStage struct {
 	Edge   string   `json:"edge"`
-	Right  int      `json:"right" doc:"How many routing decisions matched the plan. Each number is checked at the flip time and one second before and after it."`
+	Right  int      `json:"right" doc:"How many routing decisions matched the plan. Each number is checked three times: one second before the flip, at the flip, and one second after."`
 	Wrong  int      `json:"wrong"`
 	Probes []string `json:"probes,omitempty" doc:"Gateways that did not respond to a probe."`
 	Calls  []string `json:"calls,omitempty" doc:"The results of the test calls."`
@@ -107,7 +107,7 @@ func CutoversBy(d CutoverDesk) Resource {
 				l.inZone()
 				return l, err
 			})
-		rehearse := op("rehearse", "Rehearse a cutover", "Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before it can be approved for arming.")
+		rehearse := op("rehearse", "Rehearse a cutover", "Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places test calls to both legacy and SpeakOps. A cutover must pass a rehearsal before it can be approved for arming.")
 		rehearse.Within = 2 * time.Minute
 		handle(a, rehearse, func(ctx context.Context, in *CutoverPath) (Rehearsal, error) {
 			r, err := d.Rehearse(ctx, Asker(ctx), in.Cutover)
@@ -116,7 +116,7 @@ func CutoversBy(d CutoverDesk) Resource {
 			sentences(r.Lint.Zone, each(r.Failures)...)
 			return r, err
 		})
-		approve := op("approve", "Approve arming or rolling back a cutover", "Requires the approver role. Authors cannot approve their own plans. An approval can be used only once. It becomes invalid when it expires or when the plan is edited. A rollback can be approved before the flip.")
+		approve := op("approve", "Approve the arming or rollback of a cutover", "Requires the approver role. Authors cannot approve their own plans. An approval can be used only once. It becomes invalid when it expires or when the plan is edited. A rollback can be approved before the flip.")
 		approve.Role = Approver
 		handle(a, approve, func(ctx context.Context, in *changing[Approving]) (Cutover, error) {
 			c, err := d.Approve(ctx, Asker(ctx), in.Cutover, in.Body)
@@ -130,7 +130,8 @@ func CutoversBy(d CutoverDesk) Resource {
 			{"arm", "Arm a cutover so that it flips as planned", "Requires approval from a second person. The cutover is armed once every active edge has saved it.", CutoverDesk.Arm},
 			{"cancel", "Cancel an armed cutover", "", CutoverDesk.Cancel},
 			{"flip", "Flip an armed cutover as soon as all edges can apply the change", "", CutoverDesk.Flip},
-			{"rollback", "Roll back a cutover as soon as all edges can apply the change", "Routes the numbers back to the old side. Requires approval from a second person.", CutoverDesk.Rollback},
+			{"rollback", "Roll back a cutover as soon as all edges can apply the change",
+				"Routes the numbers back to where they were before the flip. Requires approval from a second person.", CutoverDesk.Rollback},
 		} {
 			handle(a, op(one.verb, one.summary, one.text), func(ctx context.Context, in *changing[Acting]) (Changed, error) {
 				return whole(one.do(d, ctx, Asker(ctx), in.Cutover, in.Body))

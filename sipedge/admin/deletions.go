@@ -29,7 +29,7 @@ type Deleted struct {
 func PlansRemovedBy(d PlanRemover) Resource {
 	one := func(ctx context.Context, id string, in Deleting, remove func(context.Context, Person, string, string) error) (Deleted, error) {
 		if in.Confirm != id {
-			return Deleted{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "deletion is not confirmed; set confirm to %.80q", id)
+			return Deleted{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "the deletion is not confirmed; set the \"confirm\" field to %.80q", id)
 		}
 		return Deleted{id}, remove(ctx, Asker(ctx), id, in.Reason)
 	}

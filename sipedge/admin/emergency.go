@@ -25,15 +25,15 @@ type EmergencyTargets struct {
 type EmergencyRequest struct {
 	EmergencyTargets
 	To  string `json:"to" enum:"legacy,speakops"`
-	For string `json:"for" example:"1h" doc:"How long the emergency switch lasts. The maximum is 24h or cutover.override_max, whichever is shorter."`
+	For string `json:"for" example:"1h" doc:"How long emergency routing stays in effect. The maximum is 24h or cutover.override_max, whichever is shorter."`
 }
 
 // EmergencySwitch is an emergency switch.
 type EmergencySwitch struct {
 	ID       string    `json:"id"`
-	To       string    `json:"to" enum:"legacy,speakops,none" doc:"Where calls are routed. A value of none ends any earlier emergency switches for these numbers."`
+	To       string    `json:"to" enum:"legacy,speakops,none" doc:"Where calls are routed. The value \"none\" ends any emergency routing that is in effect for these numbers."`
 	Cutovers []string  `json:"cutovers,omitempty"`
-	Count    int       `json:"count" doc:"How many numbers the emergency switch applies to."`
+	Count    int       `json:"count" doc:"How many numbers the emergency routing change applies to."`
 	Numbers  []string  `json:"numbers" nullable:"false" doc:"The affected numbers, limited to the first 1,000."`
 	From     time.Time `json:"from"`
 	Until    time.Time `json:"until"`
@@ -52,7 +52,7 @@ type EmergencyResult struct {
 type EmergencyEdge struct {
 	Edge    string `json:"edge" example:"edge-1"`
 	Reached bool   `json:"reached"`
-	Problem string `json:"problem,omitempty" doc:"Why the edge could not be reached, or why it would lose the emergency switch if it restarted."`
+	Problem string `json:"problem,omitempty" doc:"Why the edge could not be reached, or why the emergency routing change would not survive a restart of the edge."`
 }
 
 // EmergencyList is the emergency switches in effect on one edge.
@@ -64,18 +64,18 @@ type EmergencyList struct {
 // EmergenciesBy serves the emergency switch.
 func EmergenciesBy(e Emergencies) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-emergency-switches", Path: "/v1/emergency", Tag: "fleet", Summary: "List the emergency switches in effect on this edge"},
+		listOf(a, Op{ID: "list-emergency-switches", Path: "/v1/emergency", Tag: "fleet", Summary: "List the emergency routing changes (emergency switches) in effect on this edge"},
 			func(ctx context.Context) ([]EmergencySwitch, error) { return e.EmergencySwitches(ctx), nil },
 			func(s *EmergencySwitch) string { return s.From.Format(time.RFC3339) + s.ID },
 			func(page []EmergencySwitch, p Paging) EmergencyList { return EmergencyList{page, p} })
 		handle(a, Op{ID: "start-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency", Tag: "fleet", Errors: []int{404, 409, 422},
 			Summary: "Route numbers to legacy or SpeakOps immediately, without using Redis",
-			Text:    "The edge applies the emergency switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached."},
+			Text:    "The edge applies the emergency routing change and sends it directly to the other edges. The change is not atomic, so check the response for edges that were not reached."},
 			func(ctx context.Context, in *struct{ Body EmergencyRequest }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), in.Body)
 			})
 		handle(a, Op{ID: "end-emergency-switch", Method: http.MethodPost, Path: "/v1/emergency/end", Tag: "fleet", Errors: []int{404, 409, 422},
-			Summary: "End an emergency switch early for the specified numbers"},
+			Summary: "End emergency routing early for the specified numbers"},
 			func(ctx context.Context, in *struct{ Body EmergencyTargets }) (EmergencyResult, error) {
 				return e.SwitchEmergency(ctx, Asker(ctx), EmergencyRequest{EmergencyTargets: in.Body})
 			})

@@ -27,7 +27,7 @@ const (
 // eventsIn is a request for events.
 type eventsIn struct {
 	Last string   `header:"Last-Event-ID" doc:"Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."`
-	Kind []string `query:"kind,explode" maxItems:"16" doc:"Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed."`
+	Kind []string `query:"kind,explode" maxItems:"16" doc:"Return only events whose kind starts with this prefix. For example, the prefix \"cutover\" matches \"cutover.armed\"."`
 }
 
 // EventsOf lets people listen to a bus, by server-sent events.
@@ -36,9 +36,9 @@ func EventsOf(bus *Bus) Resource {
 	return func(a *API) {
 		op := a.operation(Op{ID: "stream-events", Method: http.MethodGet, Path: "/v1/events", Tag: "events", Errors: []int{422, 503},
 			Summary: "Stream changes as server-sent events",
-			Text: "Each message has an id, an event name that matches its kind, and an Event object as its data. A gap event means that events were " +
+			Text: "Each message has an id, an event name that matches its kind, and an Event object as its data. An event named \"gap\" means that events were " +
 				"missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. " +
-				"The stream closes when tokens change or the edge stops. To resume, reconnect with Last-Event-ID."})
+				"The stream closes when the configured API tokens change or the edge stops. To resume, reconnect with Last-Event-ID."})
 		r := op.Metadata[ruleKey].(rule)
 		r.stream = true
 		op.Metadata[ruleKey] = r

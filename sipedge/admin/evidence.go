@@ -15,7 +15,7 @@ type EvidenceDesk interface {
 type Signal struct {
 	Kind         string    `json:"kind" enum:"provider_webhook,routing_number,native_ingress"`
 	PublicNumber string    `json:"public_number" minLength:"1" maxLength:"32" example:"+12025550143"`
-	Originator   string    `json:"originator,omitempty" maxLength:"256" doc:"The network that originated the call. Required for every kind except provider_webhook."`
+	Originator   string    `json:"originator,omitempty" maxLength:"256" doc:"The network that originated the call. Required unless the \"kind\" field is \"provider_webhook\"."`
 	LRN          string    `json:"lrn,omitempty" maxLength:"32" doc:"The call's routing number (rn) in E.164 format. Omit it if the LNP dip showed that the number is not ported."`
 	Forwarded    bool      `json:"forwarded,omitempty" doc:"Whether the call was forwarded."`
 	OnNet        bool      `json:"on_net,omitempty" doc:"Whether the call stayed within the gaining provider's network."`
@@ -35,7 +35,7 @@ type Evidence struct {
 func EvidenceBy(d EvidenceDesk) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "signal-cutover", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/signals", Tag: "cutovers", Errors: []int{404, 409, 422, 503},
-			Summary: "Submit evidence of a port to an on_evidence cutover",
+			Summary: "Submit evidence of a port for a cutover whose mode is \"on_evidence\"",
 			Text:    "Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a submission is not accepted, the response explains why.",
 			Within:  30 * time.Second},
 			func(ctx context.Context, in *changing[Signal]) (Evidence, error) {

@@ -18,7 +18,7 @@ type Explainer interface {
 type Question struct {
 	Number string    `json:"number" minLength:"1" maxLength:"64" doc:"The called number, in E.164 format or as dialed on the trunk." example:"+12025550143"`
 	At     time.Time `json:"at,omitzero" doc:"The time of the call. Default: now."`
-	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, SIP response codes come from the generic trunk profile. The routing decision is not affected."`
+	Trunk  string    `json:"trunk,omitempty" maxLength:"128" doc:"The inbound trunk. If omitted, the routing decision is the same, but SIP response codes come from the generic trunk profile."`
 	Caller string    `json:"caller,omitempty" maxLength:"64" doc:"The caller ID, used for loop detection."`
 	Forced string    `json:"forced,omitempty" enum:"legacy,speakops," doc:"Simulate a test call that is forced to legacy or SpeakOps. Real calls can be forced only on trunks with trust.test_override."`
 	PSAP   bool      `json:"psap,omitempty" doc:"Simulate a PSAP callback from a trunk with trust.psap_callback."`
@@ -38,7 +38,7 @@ type Explanation struct {
 	Route        string         `json:"route,omitempty"`
 	Destination  string         `json:"destination,omitempty" doc:"The number or SIP URI to call instead of the public number, as set in the number record."`
 	Gateways     []string       `json:"gateways,omitempty" doc:"The gateways, in the order in which they are tried."`
-	Until        *time.Time     `json:"until,omitempty" doc:"When the call will be routed, if the decision is to hold it."`
+	Until        *time.Time     `json:"until,omitempty" doc:"If the decision is to delay the call, the time at which the edge will try to route it again."`
 	Intent       string         `json:"intent,omitempty"`
 	Outcome      string         `json:"outcome,omitempty" doc:"The outcome, if the call is rejected."`
 	Code         int            `json:"code,omitempty" doc:"The SIP response code sent to the trunk, if the call is rejected."`
@@ -134,7 +134,7 @@ func ExplainBy(e Explainer) Resource {
 			out := ExplanationList{make([]ExplanationOrProblem, len(in.Body.Calls))}
 			for i, q := range in.Body.Calls {
 				if ctx.Err() != nil {
-					return out, NewProblem(http.StatusServiceUnavailable, "too_slow", "the request timed out; send fewer calls per request")
+					return out, NewProblem(http.StatusServiceUnavailable, "too_slow", "the request timed out; include fewer calls in each request")
 				}
 				x, err := e.Explain(q)
 				if err != nil {

@@ -33,7 +33,7 @@ type FleetEdge struct {
 	ClockError float64     `json:"clock_error_seconds"`
 	TableAge   float64     `json:"table_age_seconds"`
 	Committed  uint64      `json:"committed" doc:"The revision number of the cutover schedule that the edge is using."`
-	Prepared   uint64      `json:"prepared,omitempty" doc:"The revision number of a saved schedule change. Set until the edge learns whether the change was committed or aborted."`
+	Prepared   uint64      `json:"prepared,omitempty" doc:"The revision number of a pending schedule change that the edge has saved. Omitted once the edge learns that it was committed or aborted."`
 	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending change to the cutover schedule."`
 	Dialogs    int         `json:"dialogs"`
 	Held       int         `json:"held"`
@@ -49,7 +49,7 @@ type SideCalls struct {
 	Answered int    `json:"answered"`
 	Busy     int    `json:"busy" doc:"Calls that reached the destination but were not answered: busy, declined, timed out or canceled while ringing."`
 	Failed   int    `json:"failed"`
-	Dark     string `json:"dark,omitempty" doc:"Why calls to this side are failing. Omitted while calls succeed."`
+	Dark     string `json:"dark,omitempty" doc:"Why calls to this side (legacy or SpeakOps) are failing. Omitted while calls succeed."`
 }
 
 // Chain is where the store's chain of revisions stands.
@@ -74,7 +74,7 @@ type FleetList struct {
 type DeclaringOff struct {
 	Reason  string    `json:"reason" minLength:"1" maxLength:"256"`
 	Stopped time.Time `json:"stopped,omitzero" doc:"When the edge stopped handling calls. Omit if unknown."`
-	Confirm string    `json:"confirm" doc:"The edge's identity, repeated as confirmation. If you declare an edge off while it is still running, it can misroute calls."`
+	Confirm string    `json:"confirm" doc:"The edge's identity, repeated as confirmation. An edge that is declared offline while it is still running can misroute calls."`
 }
 
 // Starting is a person's word about a store.
@@ -110,10 +110,11 @@ func FleetOf(f Fleet) Resource {
 			func(ctx context.Context, _ *struct{}) (Chain, error) { return f.Chain(ctx) })
 		handle(a, Op{ID: "declare-off", Method: http.MethodPost, Path: "/v1/edges/{edge}/declare-off", Tag: "fleet", Errors: []int{404, 409, 422, 503},
 			Summary: "Declare an edge permanently offline",
-			Text:    "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to confirm that the edge has stopped. This cannot be undone: if the edge returns, it joins with a new identity."},
+			Text:    "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to declare that the edge has stopped and to remove it from the fleet. The removal cannot be undone: if the edge returns, it joins with a new identity."},
 			func(ctx context.Context, in *declareOffIn) (DeclaredOff, error) {
 				if in.Body.Confirm != in.Edge {
-					return DeclaredOff{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "the request is not confirmed; make sure that the edge has stopped, then set confirm to %.80q", in.Edge)
+					return DeclaredOff{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed",
+						"the request is not confirmed; make sure that the edge has stopped, then set the \"confirm\" field to %.80q", in.Edge)
 				}
 				err := f.DeclareOff(ctx, Asker(ctx), in.Edge, in.Body)
 				return DeclaredOff{in.Edge, err == nil}, err
@@ -122,7 +123,7 @@ func FleetOf(f Fleet) Resource {
 			Summary: "Initialize the cutover schedule in a new Redis deployment"},
 			func(ctx context.Context, in *struct{ Body Starting }) (Chain, error) {
 				if !in.Body.Confirm {
-					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "confirm must be true; use this operation only for a new deployment, because initializing Redis after data loss can cause inconsistent routing across edges")
+					return Chain{}, NewProblem(http.StatusUnprocessableEntity, "not_confirmed", "the \"confirm\" field must be true; use this operation only for a new deployment, because initializing Redis after data loss can cause inconsistent routing across edges")
 				}
 				return f.InitChain(ctx, Asker(ctx), in.Body.Reason)
 			})

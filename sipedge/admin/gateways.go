@@ -15,7 +15,7 @@ type Gateway struct {
 	URI       string     `json:"uri"`
 	Addresses []string   `json:"addresses,omitempty" doc:"The addresses that the host name currently resolves to."`
 	State     string     `json:"state" enum:"up,dark,unknown"`
-	Because   string     `json:"because,omitempty" doc:"What determined the gateway's current state, such as probe (a health probe) or calls (the results of real calls)."`
+	Because   string     `json:"because,omitempty" doc:"What determined the gateway's current state, such as \"probe\" (a health probe) or \"calls\" (the results of real calls)."`
 	Detail    string     `json:"detail,omitempty"`
 	Since     *time.Time `json:"since,omitempty"`
 	Priority  int        `json:"priority" doc:"Gateways with lower values are tried first."`

@@ -22,7 +22,7 @@ type Report struct {
 // table_stale, ...) and a sentence for people.
 type Reason struct {
 	Because string `json:"because" example:"table_age"`
-	Detail  string `json:"detail,omitempty" doc:"A human-readable explanation. The viewer role is required to see details that may include host names."`
+	Detail  string `json:"detail,omitempty" doc:"A human-readable explanation. Details that might include host names are shown only to users with at least the viewer role."`
 	Open    bool   `json:"-"` // Detail names no host
 }
 

@@ -25,7 +25,7 @@ const idempotencyHeader = "Idempotency-Key"
 
 var idempotencyParameter = &huma.Param{
 	Name: idempotencyHeader, In: "header",
-	Description: "A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. " +
+	Description: "A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. " +
 		"Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.",
 	Schema: &huma.Schema{Type: "string", MaxLength: new(maxKey)},
 }

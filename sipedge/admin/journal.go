@@ -35,7 +35,7 @@ type JournalField struct {
 // JournalPage is a part of the journal, the oldest first.
 type JournalPage struct {
 	Entries []JournalEntry `json:"entries" nullable:"false"`
-	Next    string         `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page, which may be empty."`
+	Next    string         `json:"next,omitempty" doc:"Pass this value as the \"after\" parameter to get the next page, which may be empty."`
 }
 
 // JournalVerdict is what became of checking every hash.
@@ -48,7 +48,7 @@ type JournalVerdict struct {
 	HeadHash    string   `json:"head_hash,omitempty"`
 	Breaks      []string `json:"breaks" nullable:"false" doc:"Places where the journal was altered or entries are missing."`
 	Gaps        []string `json:"gaps,omitempty" doc:"Points at which Redis lost the journal and a new journal was started."`
-	Lost        []string `json:"lost" nullable:"false" doc:"Entries that were lost in a Redis failover after edges had read them."`
+	Lost        []string `json:"lost" nullable:"false" doc:"Entries that edges had already read but that Redis then lost in a failover."`
 }
 
 type journalIn struct {

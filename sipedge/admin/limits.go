@@ -17,11 +17,11 @@ type Limit struct {
 	Concurrent      int     `json:"concurrent,omitempty" doc:"The configured concurrent call limit. Omitted if unlimited."`
 	Shared          bool    `json:"shared" doc:"Whether this edge is using a share of the fleet-wide limit, leased from Redis."`
 	ShareCPS        float64 `json:"share_cps,omitempty" doc:"This edge's current calls-per-second allowance."`
-	ShareConcurrent int     `json:"share_concurrent" doc:"How many concurrent calls this edge currently allows. The value is 0 if there is no limit or if this edge has no share of the limit."`
+	ShareConcurrent int     `json:"share_concurrent" doc:"How many concurrent calls this edge currently allows. 0 means either that there is no limit or that this edge has no share of the limit."`
 	Up              int     `json:"up" doc:"Active calls that count toward the limit on this edge."`
 	Asked           uint64  `json:"asked" doc:"Call attempts since the edge started."`
-	OverRate        uint64  `json:"over_rate" doc:"Attempts rejected by the cps limit."`
-	OverConcurrent  uint64  `json:"over_concurrent" doc:"Attempts rejected by the concurrent limit."`
+	OverRate        uint64  `json:"over_rate" doc:"How many call attempts were rejected by the calls-per-second limit."`
+	OverConcurrent  uint64  `json:"over_concurrent" doc:"How many call attempts were rejected by the concurrent call limit."`
 }
 
 // LimitList is every trunk's limits, and how loaded the edge as a whole is.
@@ -57,8 +57,8 @@ type Offender struct {
 	Scans   uint64    `json:"scans" doc:"The number of messages and connections from known SIP scanners."`
 	First   time.Time `json:"first"`
 	Last    time.Time `json:"last"`
-	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call."`
-	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"A suggested trunk definition. If this source is one of your carriers, add the definition under trunks in the configuration."`
+	Profile string    `json:"profile,omitempty" example:"twilio" doc:"The built-in profile that matches this source's traffic, or \"generic\" if no carrier is recognized. Omitted if the source has not attempted a call."`
+	Trunk   string    `json:"trunk,omitempty" example:"- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }" doc:"A suggested trunk definition. If this source is one of your carriers, add the definition to the \"trunks\" section of the configuration."`
 }
 
 // OffenderList is the worst of them.
@@ -89,7 +89,7 @@ func WorstAndCallers(all []Offender, worst, callers int) []Offender {
 // OffendersOf shows who knocks without being known.
 func OffendersOf(l OffenderLister) Resource {
 	return func(a *API) {
-		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List the 100 busiest unknown sources of dropped traffic, plus any that recently attempted a call"},
+		listOf(a, Op{ID: "list-offenders", Path: "/v1/offenders", Tag: "limits", Summary: "List unknown sources whose traffic was dropped: the 100 busiest, plus others that recently attempted a call"},
 			func(context.Context) ([]Offender, error) { return l.WorstOffenders(), nil },
 			func(x *Offender) string { return x.Source },
 			func(page []Offender, p Paging) OffenderList { return OffenderList{page, p} })

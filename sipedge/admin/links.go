@@ -54,7 +54,7 @@ func LinksBy(k LinkKeeper) Resource {
 			func(x *ViewLink) string { return x.ID },
 			func(page []ViewLink, p Paging) ViewLinkList { return ViewLinkList{page, p} })
 		handle(a, Op{ID: "make-link", Method: http.MethodPost, Path: "/v1/cutovers/{cutover}/links", Tag: "links", Errors: []int{503}, Code: http.StatusCreated,
-			Summary: "Create a link for viewing a cutover without a token, valid for up to 12 hours"},
+			Summary: "Create a view-only link to a cutover that needs no token and is valid for up to 12 hours"},
 			func(ctx context.Context, in *changing[MakingLink]) (ViewLink, error) {
 				secret := NewToken()
 				l := ViewLink{ID: secret[len(secret)-6:], Cutover: in.Cutover, By: Actor(ctx), Until: time.Now().Add(time.Duration(in.Body.Hours) * time.Hour).UTC().Truncate(time.Second)}

@@ -13,13 +13,13 @@ import (
 // Selection filters a list and positions a page in it.
 type Selection struct {
 	Filter []string `query:"filter,explode" maxItems:"16" doc:"Conditions on item fields, all of which must match. Examples: phase=armed,flipped; phase!=settled; customer_assignment~acme; due<2026-03-04T00:00:00Z. Separate alternatives with |."`
-	After  string   `query:"after" maxLength:"1024" doc:"The pagination cursor. Use the value that the previous response returned as next."`
+	After  string   `query:"after" maxLength:"1024" doc:"The pagination cursor. Use the value of the \"next\" field in the previous response."`
 }
 
 // ListQuery selects part of a list. The zero value selects all of it.
 type ListQuery struct {
 	Selection
-	Limit int `query:"limit" minimum:"0" doc:"The page size. Default: all items. If limit or after is set, items are sorted by ID."`
+	Limit int `query:"limit" minimum:"0" doc:"The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."`
 }
 
 // Values returns q as query parameters.
@@ -40,7 +40,7 @@ func (q ListQuery) Values() url.Values {
 // Paging is the part of a list response that describes the page. It is empty for a request
 // without limit or after.
 type Paging struct {
-	Next  string `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page. Omitted on the last page."`
+	Next  string `json:"next,omitempty" doc:"Pass this value as the \"after\" parameter to get the next page. Omitted on the last page."`
 	Total int    `json:"total,omitempty" doc:"The total number of matching items across all pages. Included only in paginated responses."`
 }
 

@@ -75,7 +75,7 @@ func LookupsBy(l NumberLookups) Resource {
 		handle(a, Op{ID: "look-up-numbers", Method: http.MethodPost, Path: "/v1/lookups", Tag: "numbers", Errors: []int{409, 422, 503},
 			Within: 2 * time.Minute, MaxBody: 512 << 10, Reads: true, Role: Operator,
 			Summary: "Look up the LRN, carrier and last port date of numbers",
-			Text:    "Requires the operator role because lookups are billed. If a source fails, the status is unknown. No records are changed."},
+			Text:    "Requires the operator role because lookups are billed. If a lookup source fails, the number's status is reported as \"unknown\". Lookups do not change number records."},
 			func(ctx context.Context, in *struct{ Body LookupRequest }) (Lookups, error) {
 				return l.LookUp(ctx, in.Body)
 			})

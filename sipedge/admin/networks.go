@@ -19,7 +19,7 @@ type CutoverNetworks struct {
 
 // Network is the calls of one originating network by one way.
 type Network struct {
-	Network string         `json:"network,omitempty" doc:"The originating network, identified by the domain of its STIR/SHAKEN certificate. For unsigned calls, the domain or address range in P-Asserted-Identity is used. Omitted if unknown. Each edge tracks a few hundred networks and reports the rest as a single network named other." example:"example.net"`
+	Network string         `json:"network,omitempty" doc:"The originating network, identified by the domain in the URL of its STIR/SHAKEN certificate. For an unsigned call, the network is the domain in P-Asserted-Identity or, if that header has an IP address, the range that contains the address. Omitted if unknown. Each edge tracks up to a few hundred networks and groups any further networks under the name \"other\"." example:"example.net"`
 	Way     string         `json:"way" enum:"old_provider,forwarded,native,on_net" doc:"How the calls arrived. old_provider: the losing provider still receives calls to the number and passes them on. forwarded: the calls were forwarded from another number. native: the originating network routed the calls directly to you. on_net: the calls may have originated within your own carrier's network."`
 	Trunk   string         `json:"trunk"`
 	Calls   int            `json:"calls"`
@@ -47,7 +47,7 @@ type networksIn struct {
 func NetworksOf(r NetworkReader) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "get-cutover-networks", Method: http.MethodGet, Path: "/v1/cutovers/{cutover}/networks", Tag: "cutovers", Errors: []int{422, 503},
-			Summary: "List the networks that call a cutover's numbers, including those that still route through the losing provider",
+			Summary: "List the networks that originate calls to a cutover's numbers, including those that still route through the losing provider",
 			Text:    "Covers all edges. Data is collected from the time the cutover is armed and kept for 90 days."},
 			func(ctx context.Context, in *networksIn) (CutoverNetworks, error) {
 				n, err := r.CutoverNetworks(ctx, in.Cutover)

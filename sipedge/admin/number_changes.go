@@ -23,7 +23,7 @@ type HistoryRestorer interface {
 type RecordChange struct {
 	At         time.Time     `json:"at"`
 	Revision   uint64        `json:"revision"`
-	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. A value of unrecorded means that the change was made by an earlier release or its history entry has expired."`
+	Outcome    string        `json:"outcome" enum:"created,updated,deleted,unrecorded" doc:"The type of change. The value \"unrecorded\" means that an earlier version of sipedge made the change, or that its history entry has expired."`
 	Who        string        `json:"who,omitempty" doc:"Who made the change: a token name, or user@host if the sipedge numbers command was used."`
 	Via        string        `json:"via,omitempty" doc:"How the change was made: api, console, cli, import, reconcile, reapply, restore, order or settling."`
 	Source     string        `json:"source,omitempty" doc:"The file or cutover that the change came from."`
@@ -73,7 +73,7 @@ func NumberChangesIn(r NumberChangeReader, writer HistoryRestorer) Resource {
 				return out, storeProblem(err, false)
 			})
 		handle(a, Op{ID: "restore-history", Method: http.MethodPost, Path: "/v1/restore/history", Tag: "backup", Errors: []int{422, 503}, MaxBody: maxRestore, Within: restoreWithin,
-			Summary: "Restore number record history; only entries older than those in Redis are added"},
+			Summary: "Restore the change history of number records, adding only entries older than those in Redis"},
 			func(ctx context.Context, in *struct{ Body RestoringHistory }) (RestoredHistory, error) {
 				if writer == nil {
 					return RestoredHistory{}, notAWriter()

@@ -74,12 +74,12 @@ func NumberRequestsIn(requests NumberRequestStore, store NumberStore) Resource {
 	s := &numberRequests{numbers{store: store}, requests}
 	const path = "/v1/numbers/{number}/request"
 	return func(a *API) {
-		listOf(a, Op{ID: "list-number-requests", Path: "/v1/number-requests", Tag: "numbers", Errors: []int{503}, Summary: "List number record changes awaiting approval"},
+		listOf(a, Op{ID: "list-number-requests", Path: "/v1/number-requests", Tag: "numbers", Errors: []int{503}, Summary: "List the changes to number records that are awaiting approval"},
 			func(ctx context.Context) ([]NumberRequest, error) { return requests.List(ctx) },
 			func(r *NumberRequest) string { return r.PublicNumber },
 			func(page []NumberRequest, p Paging) NumberRequestList { return NumberRequestList{page, p} })
 		handle(a, Op{ID: "request-number-change", Method: http.MethodPost, Path: path, Tag: "numbers", Errors: []int{409, 422, 503},
-			Summary: "Request approval for a number record change after set-number returns approval_required"}, s.request)
+			Summary: "Request approval to change a number record when the set-number operation returns the error \"approval_required\""}, s.request)
 		handle(a, Op{ID: "approve-number-change", Method: http.MethodPost, Path: path + "/approve", Tag: "numbers", Role: Approver, Errors: []int{404, 409, 412, 422, 503},
 			Summary: "Approve and apply a change requested by another operator"}, s.approve)
 		handle(a, Op{ID: "withdraw-number-change", Method: http.MethodDelete, Path: path, Tag: "numbers", Errors: []int{404, 503},

@@ -78,7 +78,7 @@ func known(word string) string {
 // NumberPage is a part of the table, in order of numbers.
 type NumberPage struct {
 	Numbers []NumberRecord `json:"numbers" nullable:"false"`
-	Next    string         `json:"next,omitempty" doc:"Pass this value as the after parameter to get the next page. Omitted on the last page."`
+	Next    string         `json:"next,omitempty" doc:"Pass this value as the \"after\" parameter to get the next page. Omitted on the last page."`
 }
 
 // NumberChange sets fields of a record; those it does not name stay.
@@ -94,7 +94,7 @@ type NumberOutcome struct {
 	Outcome      string `json:"outcome" enum:"created,updated,unchanged,deleted,absent"`
 	DryRun       bool   `json:"dry_run,omitempty"`
 	Revision     uint64 `json:"revision,omitempty"`
-	Warning      string `json:"warning,omitempty" doc:"Set if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route."`
+	Warning      string `json:"warning,omitempty" doc:"Present if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route."`
 }
 
 // NumberPath is the number that a path names.
@@ -104,7 +104,7 @@ type NumberPath struct {
 
 type numberQuery struct {
 	NumberPath
-	From string `query:"from" enum:"table,store" default:"table" doc:"Where to read the record from. Use table for this edge's in-memory copy, or store for Redis."`
+	From string `query:"from" enum:"table,store" default:"table" doc:"Where to read the record from. Use \"table\" for this edge's in-memory copy, or \"store\" for Redis."`
 }
 
 type numberWrite struct {
@@ -138,7 +138,7 @@ func NumbersIn(table NumberTable, store NumberStore) Resource {
 			Summary: "Get a number record"}, s.get)
 		handle(a, Op{ID: "set-number", Method: http.MethodPatch, Path: path, Tag: "numbers", Errors: []int{409, 412, 422, 503},
 			Summary: "Create or update a number record",
-			Text: "Without If-Match, the edge reads the current record and updates it. If another client changes the record in between, nothing is written and the response is 409. " +
+			Text: "Without If-Match, the edge reads the current record and updates it. If another client changes the record between those two steps, nothing is written and the response is 409. " +
 				"Requires an edge with redis.writer configured."}, s.set)
 		handle(a, Op{ID: "delete-number", Method: http.MethodDelete, Path: path, Tag: "numbers", Errors: []int{409, 412, 422, 503},
 			Summary: "Delete a number record; succeeds even if the record does not exist"}, s.delete)
@@ -192,7 +192,7 @@ func matched(match string, there *routing.Number, ok bool) (feed.Expect, error) 
 	case match == "", match == "*" && ok:
 		return feed.Expect(there.Revision), nil
 	case match == "*":
-		return 0, NewProblem(http.StatusPreconditionFailed, "conflict", "If-Match requires an existing record, but the number has none")
+		return 0, NewProblem(http.StatusPreconditionFailed, "conflict", "the If-Match header requires an existing record, but this number has no record")
 	}
 	revision, err := strconv.ParseUint(strings.Trim(match, `"`), 10, 63)
 	if err != nil || revision == 0 {

@@ -16,7 +16,7 @@ import (
 )
 
 type numberListIn struct {
-	After     string `query:"after" maxLength:"32" doc:"Start after this number. Use the value that the previous response returned as next."`
+	After     string `query:"after" maxLength:"32" doc:"Start after this number. Use the value of the \"next\" field in the previous response."`
 	Limit     int    `query:"limit" minimum:"1" maximum:"1000" default:"100"`
 	Prefix    string `query:"prefix" maxLength:"32" doc:"Return only numbers with this prefix, such as +1202."`
 	Suffix    string `query:"suffix" maxLength:"15" pattern:"^[0-9]*$" doc:"Return only numbers that end with these digits, such as 0143."`
@@ -42,7 +42,7 @@ func (s *numbers) list(_ context.Context, in *numberListIn) (page NumberPage, er
 	case s.one <- struct{}{}:
 		defer func() { <-s.one }()
 	default:
-		return page, NewProblem(http.StatusServiceUnavailable, "busy", "another request is listing numbers; try again shortly").RetryAfter(time.Second)
+		return page, NewProblem(http.StatusServiceUnavailable, "busy", "the edge is busy listing numbers for another request; try again shortly").RetryAfter(time.Second)
 	}
 	least := &lowest{}
 	s.table.Range(func(n routing.Number) bool {

@@ -41,8 +41,8 @@ type Reapplied struct {
 	Created   int  `json:"created"`
 	Updated   int  `json:"updated"`
 	Deleted   int  `json:"deleted"`
-	Absent    int  `json:"absent" doc:"Deletions skipped because the record does not exist."`
-	Overruled int  `json:"overruled" doc:"Records skipped because Redis has a newer version."`
+	Absent    int  `json:"absent" doc:"How many deletions were skipped because the record does not exist."`
+	Overruled int  `json:"overruled" doc:"How many records were skipped because Redis has a newer version."`
 	More      bool `json:"more" doc:"True if more lost records remain. Repeat the request to write them."`
 }
 
@@ -55,7 +55,7 @@ type lostIn struct {
 func LostIn(edge LostNumbers, writer Reapplier) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "list-lost-numbers", Method: http.MethodGet, Path: "/v1/lost-numbers", Tag: "numbers", Errors: []int{422},
-			Summary: "List records that Redis has lost but this edge still serves"},
+			Summary: "List the number records that Redis has lost but that this edge still uses"},
 			func(_ context.Context, in *lostIn) (LostPage, error) { return lostPage(edge, in) })
 		handle(a, Op{ID: "reapply-lost-numbers", Method: http.MethodPost, Path: "/v1/lost-numbers/reapply", Tag: "numbers", Errors: []int{503},
 			Summary: "Write lost records back to Redis, keeping any newer versions",
@@ -71,7 +71,8 @@ func lostPage(edge LostNumbers, in *lostIn) (page LostPage, err error) {
 	count, fetch := edge.Stats().Lost, maxLostListed
 	if count > maxLostListed {
 		if fetch = in.Limit; in.After != "" || len(in.Filter) > 0 {
-			return page, NewProblem(http.StatusUnprocessableEntity, "invalid", "cannot filter or paginate %d lost records; restore them with `cutoverctl numbers reapply`", count)
+			return page, NewProblem(http.StatusUnprocessableEntity, "invalid",
+				"Redis has lost %d number records, which is too many to filter or paginate; restore them with `cutoverctl numbers reapply`", count)
 		}
 	}
 	lost := edge.LostRecords(fetch)

@@ -24,7 +24,7 @@ type OrderDesk interface {
 // Order is a port order as it stands.
 type Order struct {
 	Order              string           `json:"order" example:"o-1007"`
-	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"The order type. An order of type switch is a routing change without a port and does not appear in order lists."`
+	Kind               string           `json:"kind" enum:"port_in,port_out,switch" doc:"The order type. An order of type \"switch\" changes routing without a port and does not appear in order lists."`
 	NumberType         string           `json:"number_type"`
 	Count              int              `json:"count" doc:"How many numbers the order contains."`
 	Scope              string           `json:"scope" enum:"full,partial"`
@@ -37,7 +37,7 @@ type Order struct {
 	FOC                string           `json:"foc,omitempty" doc:"The version of the firm order commitment (FOC)."`
 	Due                *time.Time       `json:"due,omitempty" doc:"The FOC date and time."`
 	Zone               string           `json:"zone,omitempty" doc:"The time zone in which the order's times were entered." example:"America/Chicago"`
-	Exceptions         []OrderException `json:"exceptions,omitempty" doc:"Open exceptions. The order cannot proceed until they are cleared."`
+	Exceptions         []OrderException `json:"exceptions,omitempty" doc:"The order's unresolved exceptions. The order cannot proceed until they are cleared."`
 	Cutover            string           `json:"cutover,omitempty" doc:"The ID of the order's active cutover."`
 	Phase              string           `json:"phase,omitempty" doc:"The phase of the active cutover."`
 	Next               *Next            `json:"next,omitempty" doc:"The suggested next step. Omitted for a closed order."`
@@ -46,7 +46,7 @@ type Order struct {
 	CarrierOrder       *CarrierOrder    `json:"carrier_order,omitempty" doc:"The linked order at the carrier, if any."`
 	Details            *order.Details   `json:"details,omitempty" doc:"Additional details from operators and carriers. Included only when a single order is requested."`
 	Parts              []string         `json:"parts,omitempty" doc:"Orders that were split from this one."`
-	Messages           []OrderMessage   `json:"messages,omitempty" doc:"Sent and pending messages to the customer."`
+	Messages           []OrderMessage   `json:"messages,omitempty" doc:"The messages to the customer, both sent and pending."`
 	Notices            []Notice         `json:"notices,omitempty" doc:"Notices about canceled cutovers or customer messages that cannot be sent. Included only when a single order is requested."`
 	Document           json.RawMessage  `json:"document,omitempty" doc:"The full order document. Included only when a single order is requested."`
 }
@@ -67,7 +67,7 @@ type OrderList struct {
 
 // PlanFile is what a file of `cutoverctl plan` says.
 type PlanFile struct {
-	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"A YAML or JSON document with an order, a cutover, or both. The document's zone key sets the time zone for local times."`
+	Text   string `json:"text" minLength:"1" maxLength:"4194304" doc:"A YAML or JSON document with an order, a cutover, or both. The document's \"zone\" key sets the time zone for local times."`
 	DryRun bool   `json:"dry_run,omitempty" doc:"Parse and lint the document without saving anything."`
 
 	CreateRecords bool `json:"create_records,omitempty" doc:"Create a record for each number in the order that does not have one. New records are routed to the legacy side."`
@@ -97,7 +97,7 @@ type Planned struct {
 	Lint    Lint     `json:"lint"`
 	DryRun  bool     `json:"dry_run,omitempty"`
 
-	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"The result. A value of reopened means that a canceled or settled cutover was planned again with no other changes."`
+	Result     string `json:"result,omitempty" enum:"created,updated,reopened,unchanged" doc:"The result. The value \"reopened\" means that a canceled or settled cutover was planned again with no other changes."`
 	NewRecords int    `json:"new_records,omitempty" doc:"How many number records were created."`
 }
 
@@ -137,7 +137,7 @@ func OrdersBy(d OrderDesk) Resource {
 			func(ctx context.Context, in *OrderPath) (Order, error) { return d.Order(ctx, in.Order) })
 		handle(a, Op{ID: "plan", Method: http.MethodPost, Path: "/v1/plans", Tag: "orders", Errors: []int{409, 422, 503}, MaxBody: maxPlan,
 			Summary: "Create or update an order, its cutover, or both, and lint them",
-			Text:    "Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited; move or cancel it instead."},
+			Text:    "Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited. Instead, move it to a different time or cancel it."},
 			func(ctx context.Context, in *struct{ Body PlanFile }) (Planned, error) {
 				p, err := d.Plan(ctx, Asker(ctx), in.Body)
 				return p.zoned(), err

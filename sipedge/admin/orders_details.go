@@ -17,13 +17,13 @@ type DetailsDesk interface {
 // OrderMessage is one message to the customer of an order.
 type OrderMessage struct {
 	Message string     `json:"message" enum:"sign,submitted,date,refused,done"`
-	State   string     `json:"state" enum:"waiting,taken,dropped,failed" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: the mail server rejected it permanently."`
+	State   string     `json:"state" enum:"waiting,taken,dropped,failed" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: permanently rejected by the mail server."`
 	Made    time.Time  `json:"made"`
 	Taken   *time.Time `json:"taken,omitempty" doc:"When the message was delivered."`
 	To      string     `json:"to,omitempty"`
 	Due     *time.Time `json:"due,omitempty" doc:"The port date given in the message."`
 	Tries   int        `json:"tries"`
-	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried while the state is waiting."`
+	Problem string     `json:"problem,omitempty" doc:"Why delivery has failed so far. Delivery is retried as long as the state is \"waiting\"."`
 	Channel string     `json:"channel,omitempty" enum:"email,webhook" doc:"The delivery channel. A message has one entry per channel."`
 	By      string     `json:"by,omitempty" doc:"The operator who resent the message."`
 }

@@ -28,7 +28,7 @@ var orderEvents = []any{eventAdvanced{}, eventAccountChecked{}, eventLOASigned{}
 type (
 	eventAdvanced struct {
 		Event string `json:"event" enum:"advanced" doc:"The order moved to another porting_state."`
-		To    string `json:"to" doc:"The new porting_state. If the state results from an FOC, exception, cancellation or flip, send the corresponding event instead." example:"submitted"`
+		To    string `json:"to" doc:"The new porting_state. For a state that results from an FOC, exception, cancellation or flip, send the corresponding event instead of this one." example:"submitted"`
 	}
 	eventAccountChecked struct {
 		Event  string `json:"event" enum:"account_checked" doc:"The losing provider validated the name, address, account number and PIN against the CSR."`
@@ -86,7 +86,7 @@ type (
 		Numbers []string `json:"numbers,omitempty" doc:"The activated numbers and ranges. Default: all numbers in the order." example:"+12025550100"`
 	}
 	eventServiceChanged struct {
-		Event   string `json:"event" enum:"service_changed" doc:"The status of a checklist item changed. A port cannot settle until the e911 item is set to done or not_needed."`
+		Event   string `json:"event" enum:"service_changed" doc:"The status of a checklist item changed. A port cannot settle until the \"e911\" item is set to \"done\" or \"not_needed\"."`
 		Service string `json:"service" enum:"e911,cnam,messaging,directory,forwarding"`
 		State   string `json:"state" enum:"open,done,not_needed"`
 	}

@@ -25,8 +25,8 @@ type PortOut struct {
 	Received   time.Time  `json:"received"`
 	Until      time.Time  `json:"until" doc:"The response deadline. If there is no response by then, the carrier releases the numbers."`
 	State      string     `json:"state" enum:"open,proposed,lapsed,telling,refused,released" doc:"The state of the request. open: awaiting a response. proposed: a release is awaiting a second person's approval. lapsed: the deadline passed with no response. telling: the response has not reached the carrier yet. refused: the port-out was rejected. released: the port-out was authorized."`
-	By         string     `json:"by,omitempty" doc:"The operator who responded or proposed the release."`
-	At         *time.Time `json:"at,omitempty" doc:"When the operator responded or proposed the release."`
+	By         string     `json:"by,omitempty" doc:"The operator who responded to the request or proposed releasing the numbers."`
+	At         *time.Time `json:"at,omitempty" doc:"When the operator responded to the request or proposed releasing the numbers."`
 	Reason     string     `json:"reason,omitempty" doc:"The reason for the rejection."`
 	Failed     string     `json:"failed,omitempty" doc:"Why the carrier did not accept your last response to the port-out request."`
 	Says       string     `json:"says" doc:"A human-readable status and next step."`
@@ -48,7 +48,7 @@ type PortOutRequest struct {
 
 // RefusingPortOut keeps the numbers.
 type RefusingPortOut struct {
-	Reason string `json:"reason" minLength:"1" maxLength:"64" doc:"A rejection reason that the carrier accepts. The order lists the valid reasons." example:"pin_wrong"`
+	Reason string `json:"reason" minLength:"1" maxLength:"64" doc:"A rejection reason that the carrier accepts. The valid reasons are listed in the order's port_out.reasons field." example:"pin_wrong"`
 	Text   string `json:"text,omitempty" maxLength:"500" doc:"An additional explanation for the carrier."`
 	Told   bool   `json:"told,omitempty" doc:"Set to true if you have already given the carrier your response outside of sipedge. Required if the carrier's API is not configured."`
 }
@@ -80,7 +80,7 @@ func PortOutsBy(d PortOutDesk) Resource {
 			})
 		handle(a, Op{ID: "release-port-out", Method: http.MethodPost, Path: "/v1/orders/{order}/release", Tag: "orders", Errors: []int{404, 409, 422, 503},
 			Summary: "Authorize a port-out request",
-			Text:    "If the two-person rule is on, one person proposes the release and another confirms it. At least one of the two must have the approver role."},
+			Text:    "If approval by a second person is required, one person proposes releasing the numbers and another confirms. At least one of the two must have the approver role."},
 			func(ctx context.Context, in *orderChanging[ReleasingPortOut]) (Order, error) {
 				return d.ReleasePortOut(ctx, Asker(ctx), in.Order, in.Body)
 			})

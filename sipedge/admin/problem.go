@@ -15,7 +15,7 @@ import (
 // stable word for programs, Detail a sentence that says what to do, Errors one
 // entry per mistake.
 type Problem struct {
-	Type    string    `json:"type" format:"uri" doc:"A URI that identifies the error type. It ends with the because value." example:"tag:speakops.com,2026:sipedge:wrong_role"`
+	Type    string    `json:"type" format:"uri" doc:"A URI that identifies the error type. It ends with the value of the \"because\" field." example:"tag:speakops.com,2026:sipedge:wrong_role"`
 	Title   string    `json:"title" doc:"The HTTP status text." example:"Forbidden"`
 	Status  int       `json:"status" doc:"The HTTP status code." example:"403"`
 	Because string    `json:"because" doc:"A stable, machine-readable error code." example:"wrong_role"`

@@ -10,7 +10,7 @@ import (
 // Selector picks cutovers or orders. An item must meet every condition that is set.
 type Selector struct {
 	All      bool   `json:"all,omitempty" doc:"Select all items."`
-	Due      string `json:"due,omitempty" maxLength:"10" doc:"Select items due on this date in their own time zone: today, tomorrow or YYYY-MM-DD." example:"2026-03-03"`
+	Due      string `json:"due,omitempty" maxLength:"10" doc:"Select items that are due on this date: \"today\", \"tomorrow\" or YYYY-MM-DD. Each item's own time zone is used." example:"2026-03-03"`
 	Customer string `json:"customer,omitempty" maxLength:"256"`
 	Losing   string `json:"losing,omitempty" maxLength:"256" doc:"Select items with this losing provider."`
 }
@@ -18,7 +18,7 @@ type Selector struct {
 // Check returns an error if Due is not valid.
 func (s Selector) Check() error {
 	if _, err := time.Parse(time.DateOnly, s.day(time.Time{})); s.Due != "" && err != nil {
-		return fmt.Errorf("due: invalid date %.40q; use today, tomorrow or a date such as 2026-03-03", s.Due)
+		return fmt.Errorf("due: invalid date %.40q; use \"today\", \"tomorrow\" or a date such as 2026-03-03", s.Due)
 	}
 	return nil
 }

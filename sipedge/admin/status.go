@@ -23,9 +23,9 @@ type Status struct {
 
 	Numbers       int     `json:"numbers"`
 	TableAge      float64 `json:"table_age_seconds" doc:"The time since the number table was last synced with Redis. A value of one year means that the table has never been synced."`
-	ClockError    float64 `json:"clock_error_seconds" doc:"The maximum difference, in either direction, between the Redis clock and this edge's estimate of it."`
+	ClockError    float64 `json:"clock_error_seconds" doc:"The clock uncertainty: the most that this edge's estimate of the Redis clock can be ahead or behind."`
 	RecordsLost   uint64  `json:"records_lost"`
-	RecordsFailed string  `json:"records_error,omitempty" doc:"Why call records cannot currently be written."`
+	RecordsFailed string  `json:"records_error,omitempty" doc:"Why the edge currently cannot write call records (CDRs)."`
 	Panics        uint64  `json:"panics"`
 
 	OverrideCount int            `json:"override_count,omitempty" doc:"The number of unexpired overrides."`

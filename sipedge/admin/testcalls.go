@@ -22,7 +22,7 @@ type TestCall struct {
 	PublicNumber string   `json:"public_number"`
 	Answered     bool     `json:"answered"`
 	Code         int      `json:"code,omitempty" doc:"The final SIP response code. Omitted if there was no final response."`
-	Side         string   `json:"routing_authority,omitempty" doc:"The side that received the call. Omitted unless the test trunk has trust.diagnostics enabled."`
+	Side         string   `json:"routing_authority,omitempty" doc:"The side (legacy or SpeakOps) that received the call. Omitted unless the test trunk has trust.diagnostics enabled."`
 	Gateway      string   `json:"gateway,omitempty"`
 	Because      string   `json:"because,omitempty"`
 	Heard        bool     `json:"heard" doc:"Whether audio other than silence was received from the far end."`
@@ -35,7 +35,7 @@ type TestCall struct {
 func TestCallsBy(c TestCaller) Resource {
 	return func(a *API) {
 		handle(a, Op{ID: "test-number", Method: http.MethodPost, Path: "/v1/numbers/{number}/test", Tag: "numbers", Errors: []int{409, 422}, Within: 30 * time.Second,
-			Summary: "Place a test call and report which side answered and whether there was audio",
+			Summary: "Place a test call and report whether legacy or SpeakOps answered and whether there was audio",
 			Text:    "Places a real call through one of this edge's listeners, using the trunk specified by cutover.test_trunk. The call rings the number's actual destination."},
 			func(ctx context.Context, in *struct {
 				NumberPath

@@ -95,7 +95,7 @@ func alarms(k *Known, sides [2]Side, flip time.Time) (all [][]Bit) {
 		case s != holder && s == sides[1]:
 			text = " Calls will fail if the cutover flips now."
 		case s != holder:
-			text = " Do not roll back until it recovers."
+			text = " Do not roll back until that side recovers."
 		}
 		all = append(all, []Bit{Strong("name", "%s is down:", s.Name), Say(" %s.%s", why, text)})
 	}

@@ -19,7 +19,7 @@ var happened = map[string]struct{ text, class string }{
 	"rehearsed":             {"rehearsed the cutover", ""},
 	"approved":              {"approved the cutover", ""},
 	"approval_requested":    {"requested approval to arm the cutover", ""},
-	"preflight_held":        {"Held by the preflight check", "bad"},
+	"preflight_held":        {"Cutover put on hold by the preflight check", "bad"},
 	"preflight_failed":      {"Preflight check failed", "bad"},
 	"asked":                 {"requested a change", ""},
 	"arm_started":           {"sent the plan to every edge", ""},
@@ -34,7 +34,7 @@ var happened = map[string]struct{ text, class string }{
 	"cutover_settled":       {"Settled: number records updated to match the routing", "good"},
 	"note":                  {"added a note", ""},
 	"window_closed":         {"Cutover window closed", ""},
-	"native_call":           {"First call arrived directly from the gaining carrier", ""},
+	"native_call":           {"First call arrived through the gaining carrier without forwarding", ""},
 	"ported_early":          {"Calls are arriving from the gaining carrier before the flip", ""},
 	"ported_unplanned":      {"Port detected without a cutover", "bad"},
 	"port_out_unauthorized": {"Unauthorized port-out", "bad"},
@@ -47,7 +47,7 @@ var happened = map[string]struct{ text, class string }{
 	"activation_seen":       {"recorded the port activation", "good"},
 	"foc_received":          {"recorded the FOC date", ""},
 	"cutover_deleted":       {"deleted the cutover", "warn"},
-	"declared_off":          {"declared an edge off", "warn"},
+	"declared_off":          {"removed an edge from the fleet", "warn"},
 
 	"customer_message_failed": {"The mail server rejected an email to the customer", "bad"},
 	"customer_message_resent": {"resent a message to the customer", ""},
@@ -97,7 +97,7 @@ func HappenedIn(e *admin.JournalEntry) (Happened, bool) {
 		}
 	case "asked":
 		r.Text = "requested " + map[string]string{"rollback": "a rollback", "flip": "an immediate flip", "move": "a new flip time", "cancel": "cancellation", "arm": "arming",
-			"hold": "a hold", "resume": "that the hold be released"}[d.Action]
+			"hold": "a hold on the cutover", "resume": "that the cutover be resumed"}[d.Action]
 	}
 	if d.Reason != "" {
 		r.Text += ": " + d.Reason

@@ -25,7 +25,7 @@ var reasons = map[string]string{
 	"over_concurrent": "the trunk reached its concurrent call limit", "overload": "the edge was overloaded", "max_dialogs": "the edge reached its dialog limit",
 	"held_calls_full": "too many calls were already waiting for a flip or a DNS lookup", "emergency_number": "the edge does not route emergency numbers", "loop_detected": "a routing loop was detected",
 	"media_ports": "no media ports were available", "sdp_refused": "the SDP offer was rejected", "test_line": "the number is a test line", "test_lines_full": "all test lines were busy",
-	"replaces":       "the call replaces an existing call on the same gateway",
+	"replaces":       "the call replaces an existing call, so it was sent to that call's gateway",
 	"internal_error": "an internal error occurred", "draining": "the edge was draining", "table_not_loaded": "the edge had not loaded its numbers yet", "not_in_fleet": "the edge was not a member of the fleet",
 }
 

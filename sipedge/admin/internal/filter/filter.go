@@ -125,11 +125,11 @@ func compileComparison(t reflect.Type, op, value string) (predicate, error) {
 	}
 	float := reflect.TypeFor[float64]()
 	if !t.ConvertibleTo(float) {
-		return nil, fmt.Errorf("%s applies to numbers and times only", op)
+		return nil, fmt.Errorf("the %s operator applies only to numeric and time fields", op)
 	}
 	bound, err := strconv.ParseFloat(value, 64)
 	if err != nil {
-		return nil, fmt.Errorf("%.40q is not a number", value)
+		return nil, fmt.Errorf("%.40q is not a numeric value", value)
 	}
 	return func(v reflect.Value) bool { return v.IsValid() && cmp.Compare(v.Convert(float).Float(), bound) == sign }, nil
 }

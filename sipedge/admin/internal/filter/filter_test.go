@@ -64,7 +64,7 @@ func TestCompileErrors(t *testing.T) {
 	for expression, want := range map[string]string{
 		"": "expected FIELD=VALUE", "acme": "expected FIELD=VALUE", "id=a|cnt=1": "valid fields: count, customer, due, id, last, notes, ready, tags",
 		"secret=x": "unknown field", "id.x=1": "unknown field", "notes=x": "with dot notation: kind", "notes.kind=late": "not one of rejected,jeopardy",
-		"ready=yes": "not true or false", "count>many": "not a number", "due<monday": "invalid time", "id<b": "numbers and times only",
+		"ready=yes": "not true or false", "count>many": "not a numeric value", "due<monday": "invalid time", "id<b": "numeric and time fields",
 	} {
 		if _, err := Compile[item]([]string{expression}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", expression, err, want)
