@@ -102,10 +102,10 @@ func (c *checker) carrierCredentials(path string, a *Carrier) {
 	case oauth && (a.ClientID == "" || a.ClientSecret.IsZero()):
 		c.mistake(path, "has incomplete OAuth credentials", "set both client_id and client_secret")
 	case oauth && a.TokenURL == "" && (a.URL != "" || kind != "bandwidth" && kind != "sinch"):
-		c.mistake(under(path, "token_url"), "is missing", "set it to the OAuth token endpoint (it is optional only for bandwidth and sinch accounts that do not set url)")
+		c.mistake(under(path, "token_url"), "is missing", "set it to the OAuth token endpoint (only Bandwidth and Sinch accounts that use the default API URL can omit it)")
 	case oauth || !a.Token.IsZero():
 	case a.Username == "" || a.Password.IsZero():
-		c.mistake(path, "has no credentials", "set token, or username and password, or client_id and client_secret")
+		c.mistake(path, "has no credentials", "set one of the following: token; username and password; or client_id and client_secret")
 	case kind == "bandwidth" && a.URL == "":
 		c.warn(under(path, "password"), "Bandwidth retired API passwords on 2026-12-02; use client_id and client_secret")
 	}
@@ -132,7 +132,7 @@ func (c *checker) carrierPortal(path, text string) {
 	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || !strings.Contains(text, "{id}"):
 		c.mistake(path, "is not a valid order URL", "use the form https://host/path, with {id} in place of the order ID")
 	case u.User != nil:
-		c.mistake(path, "contains credentials", "remove them, because anyone who can view an order can see this link")
+		c.mistake(path, "contains credentials", "remove the credentials, because this link is shown to anyone who can view an order")
 	}
 }
 
@@ -149,11 +149,11 @@ func (c *checker) carrierNeeds(path string, a *Carrier) {
 		return
 	}
 	if a.AutoImport {
-		c.mistake(under(path, "auto_import"), "is not supported for type other, which cannot list orders", "remove it")
+		c.mistake(under(path, "auto_import"), `is not supported for a carrier of type "other", because the edge cannot list its orders`, "remove it")
 	}
 	for _, needed := range [][2]string{{"url", a.URL}, {"path", a.Path}, {"fields.status", a.Fields["status"]}, {"fields.numbers", a.Fields["numbers"]}} {
 		if needed[1] == "" {
-			c.mistake(under(path, needed[0]), "is missing", "type other requires url, path, states, fields.status and fields.numbers")
+			c.mistake(under(path, needed[0]), "is missing", `a carrier of type "other" requires these keys: url, path, states, fields.status, fields.numbers`)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(a.Fields)) {

@@ -120,7 +120,7 @@ func (c *checker) shorter(a, b string, da, db time.Duration, why string) {
 	if !c.given(a) {
 		path = b
 	}
-	c.mistake(path, fmt.Sprintf("%s (%s) must be shorter than %s (%s), or %s", leaf(a), da, leaf(b), db, why),
+	c.mistake(path, fmt.Sprintf("%s (%s) must be shorter than %s (%s), or else %s", leaf(a), da, leaf(b), db, why),
 		"decrease "+leaf(a)+" or increase "+leaf(b))
 }
 
@@ -142,8 +142,8 @@ func (c *checker) identity() {
 	c.positive("edge.drain_timeout", id.DrainTimeout)
 	if len(id.TokenKeys) == 0 {
 		if !c.reported("edge.token_keys") {
-			c.warn("edge", "token_keys is not set, so a temporary key is generated at startup and active calls cannot be "+
-				"routed after a restart or by another edge; configure the same 32-byte key on every edge")
+			c.warn("edge", "token_keys is not set, so a temporary key is generated at startup. As a result, active calls cannot be "+
+				"routed after a restart or by another edge. Configure the same 32-byte key on every edge")
 		}
 	}
 	seen := map[[32]byte]int{}
@@ -185,7 +185,7 @@ func (c *checker) pair(path, cert string, key Secret) {
 	}
 	pem, ok := c.readable(certPath, cert)
 	if key.IsZero() {
-		c.mistake(keyPath, "is required when cert is set", `set key: "file:PATH" to the certificate's PEM private key`)
+		c.mistake(keyPath, "is required when cert is set", `set it to "file:PATH", where the file contains the certificate's PEM private key`)
 		return
 	}
 	if !ok {
@@ -193,7 +193,7 @@ func (c *checker) pair(path, cert string, key Secret) {
 	}
 	if _, err := tls.X509KeyPair(pem, []byte(key.Reveal())); err != nil {
 		// The library's errors name what is wrong without showing the key.
-		c.mistake(certPath, "cannot be loaded with its key: "+plainError(err), "provide a PEM certificate, followed by its chain, and the matching private key")
+		c.mistake(certPath, "cannot be loaded with its key: "+plainError(err), "provide a PEM file with the certificate followed by any intermediate certificates, and the matching private key")
 	}
 }
 

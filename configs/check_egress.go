@@ -20,7 +20,7 @@ const placeholders = "{number}, {destination}, {caller} and {customer}"
 // userTemplate checks the user part of a URI, which may contain placeholders.
 func (c *checker) userTemplate(path, user string) {
 	if !userPart.MatchString(placeholder.ReplaceAllString(user, "")) {
-		c.mistake(path, "has an invalid user part", "use only valid URI characters and the placeholders "+placeholders+"; passwords belong under auth")
+		c.mistake(path, "has an invalid user part", "use only valid URI characters and the placeholders "+placeholders+"; put any password in the gateway's auth section")
 	}
 }
 
@@ -30,7 +30,7 @@ func (c *checker) addressing(path string, e Egress) {
 	if key := under(path, "to_uri"); e.ToURI != "" && e.ToURI != "request_uri" {
 		user, server := (&Gateway{URI: e.ToURI}).SplitURI()
 		if _, err := ParseHop(server); err != nil {
-			c.mistake(key, c.show(key, e.ToURI)+" is not a SIP URI", `use request_uri or a URI such as "sip:{number}@example.com"`)
+			c.mistake(key, c.show(key, e.ToURI)+" is not a SIP URI", `use the value "request_uri" or a URI such as "sip:{number}@example.com"`)
 		} else {
 			c.userTemplate(key, user)
 		}
@@ -77,7 +77,7 @@ func (c *checker) destinations(path string, r *Route) (uris bool) {
 	case templates == 1 && !policy.AllowsURIs():
 		c.mistake(key, "lists no network or domain, so the gateway with uri "+DestinationURI+" is never used", "add the networks or domains of your customers' PBXs")
 	case templates == 0 && policy.AllowsURIs() && r.DestinationTemplate().Auth != nil:
-		c.warn(key, "any allowed SIP URI destination can challenge the edge, which answers with the credentials of gateway "+r.Gateways[0].ID+
+		c.warn(key, "if a SIP URI destination requests authentication, the edge responds with the credentials of gateway "+r.Gateways[0].ID+
 			`; to prevent this, add a gateway with uri: "`+DestinationURI+`" that has its own credentials or no auth`)
 	}
 	return policy.AllowsURIs()

@@ -89,7 +89,7 @@ func (c *checker) media() {
 	}
 }
 
-const onlyAnchored = "applies only to anchored calls, and none of these calls are anchored; set media: anchor on the trunk or route"
+const onlyAnchored = "has no effect, because it applies only to anchored calls; set media: anchor on the trunk or route"
 
 func (c *checker) listenerMedia(path string, a netip.Addr) {
 	switch {
@@ -136,7 +136,7 @@ func (c *checker) routeMedia(path string, r *Route) {
 	}
 	for i := range c.edge.Trunks {
 		if t := &c.edge.Trunks[i]; t.Hide && r.Media == "direct" {
-			c.warn(path, fmt.Sprintf("direct is ignored for calls from trunk %s, because hide: true requires anchored media", t.ID))
+			c.warn(path, fmt.Sprintf(`"direct" is ignored for calls from trunk %s, because that trunk has hide: true, which requires anchored media`, t.ID))
 		}
 	}
 }
@@ -165,7 +165,8 @@ func (c *checker) anchored(m Media) {
 		asked += t.Limits.Concurrent
 	}
 	if asked > calls {
-		c.warn("media.ports", fmt.Sprintf("%s supports only %d single-stream calls (two port pairs each), but anchored trunks allow %d; additional calls are rejected so that the carrier can fail over", m.Ports, calls, asked))
+		c.warn("media.ports", fmt.Sprintf("%s supports only %d single-stream calls (two port pairs each), but the limits of the anchored trunks add up to %d calls; "+
+			"additional calls are rejected so that the carrier can fail over", m.Ports, calls, asked))
 	}
 	for i, l := range c.edge.SIP.Listen {
 		port := l.Address.Port()

@@ -10,8 +10,8 @@ func (c *checker) peers() {
 	case at.IsValid() && (at.Port() == 0 || at.Addr().IsUnspecified()):
 		c.mistake("edge.peer_listen", "other edges cannot connect to "+at.String(), "use a specific address and port, such as 10.0.0.5:8079")
 	case at.IsValid() && at == e.Admin.Listen:
-		c.mistake("edge.peer_listen", "is the same as admin.listen", "remove it; edges use admin.listen by default")
+		c.mistake("edge.peer_listen", "is the same as admin.listen", "remove it; by default, other edges already connect to admin.listen")
 	case !at.IsValid() && e.Cutover.SilentEdge == "remove" && public && e.Admin.Listen.Addr().IsLoopback():
-		c.warn("cutover.silent_edge", "automatic removal cannot work because edges on other hosts cannot reach this edge; set edge.peer_listen")
+		c.warn("cutover.silent_edge", "unresponsive edges cannot be removed automatically, because edges on other hosts cannot reach this edge; set edge.peer_listen")
 	}
 }

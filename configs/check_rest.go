@@ -35,7 +35,7 @@ func (c *checker) redis() {
 		c.mistake("redis.sentinel_master", "is missing", "set it to the master name configured in Sentinel")
 	}
 	if r.Mode != "sentinel" && r.SentinelMaster != "" {
-		c.mistake("redis.sentinel_master", "applies only to sentinel mode", "remove it or set mode: sentinel")
+		c.mistake("redis.sentinel_master", "applies only when redis.mode is sentinel", "remove it or set mode: sentinel")
 	}
 	c.between("redis.db", r.DB, 0, 15)
 	if r.DB != 0 && r.Mode == "cluster" {
@@ -77,7 +77,7 @@ func (c *checker) egress(path string, e Egress, hop Hop) {
 	}
 	if tlsPath := under(path, "tls"); c.given(tlsPath) {
 		if hop.Transport != "tls" && hop.Transport != "" {
-			c.mistake(tlsPath, "applies only to TLS, but the gateway uses "+hop.Transport, "remove tls or add ;transport=tls to the gateway's uri")
+			c.mistake(tlsPath, "applies only to TLS, but the gateway uses "+hop.Transport, "remove the tls section, or add ;transport=tls to the gateway's uri")
 		}
 		c.clientTLS(tlsPath, e.TLS)
 	}
@@ -146,7 +146,7 @@ func (c *checker) testTrunk() {
 		case !t.Trust.TestOverride:
 			c.mistake(path, fmt.Sprintf("trunk %s does not allow test overrides", id), "set trust: { test_override: true } on that trunk, or use a trunk that has this setting")
 		case t.Digest != nil || t.TLSSubject != "":
-			c.mistake(path, fmt.Sprintf("trunk %s requires a password or client certificate", id), "use a trunk that is identified only by its sources")
+			c.mistake(path, fmt.Sprintf("trunk %s requires a password or client certificate", id), "use a trunk that is identified only by its source addresses")
 		}
 		return
 	}
@@ -211,7 +211,7 @@ func (c *checker) admin() {
 		c.enum(under(path, "role"), t.Role, "viewer", "operator", "approver")
 		if !t.Usable() && (t.OIDC == "" || t.Hash != "") {
 			// Not a mistake: it lets nobody in, and the edge can still carry calls.
-			c.warn(under(path, "hash"), "is not a hex-encoded SHA-256 digest, so this token cannot be used; generate a token and its hash with sipedge token")
+			c.warn(under(path, "hash"), "is not a hex-encoded SHA-256 digest, so this token cannot be used; to generate a token and its hash, run sipedge token NAME --role ROLE")
 		}
 	}
 }
@@ -261,7 +261,8 @@ func (c *checker) telemetry() {
 	}
 	if a := t.HEP.Address; a != "" {
 		if _, port, err := splitHostPort(strings.TrimPrefix(a, "tcp://")); err != nil || port == 0 {
-			c.mistake("telemetry.hep.address", c.show("telemetry.hep.address", a)+" is not in host:port format", "use an address such as homer.example.net:9060, or tcp://host:port for TCP, which has less overhead")
+			c.mistake("telemetry.hep.address", c.show("telemetry.hep.address", a)+" is not in host:port format",
+				"use an address such as homer.example.net:9060, or tcp://host:port to send over TCP, which is more efficient")
 		}
 	}
 	if e := t.OTLP.Endpoint; e != "" {
@@ -275,7 +276,7 @@ func (c *checker) telemetry() {
 		c.mistake("telemetry.hep.agent", fmt.Sprintf("%d is not a valid capture agent ID", t.HEP.Agent), "use a number from 0 to 4294967295")
 	}
 	if m := t.Ladders.Memory; m != 0 && (m < 1<<20 || m > 4<<30) {
-		c.mistake("telemetry.ladders.memory", m.String()+" is out of range", "use a size from 1MiB to 4GiB, or 0 to disable ladders")
+		c.mistake("telemetry.ladders.memory", m.String()+" is out of range", "use a size from 1MiB to 4GiB, or 0 to disable SIP ladder diagrams")
 	}
 	if n := t.Ladders.PerTrunk; n < 1 || n > 100_000 {
 		c.mistake("telemetry.ladders.per_trunk", fmt.Sprintf("%d is out of range", n), "use a number from 1 to 100000")

@@ -13,7 +13,7 @@ import (
 func (c *checker) routes() {
 	all := c.edge.Routes
 	if len(all) == 0 {
-		c.mistake("routes", "at least one route is required", "add one for each side, legacy and speakops")
+		c.mistake("routes", "at least one route is required", "add one route with authority: legacy and one with authority: speakops")
 	}
 	ids, gateways := map[string]int{}, map[string]string{}
 	for i := range all {
@@ -39,7 +39,7 @@ func (c *checker) route(path string, r *Route) {
 		c.mistake(target, "applies only to legacy routes", "remove it")
 	}
 	if r.Target == "pstn_same_tn" {
-		c.warn(target, "this route rejects calls to activating or ported numbers, because the PSTN would send those calls back to this edge")
+		c.warn(target, "this route rejects calls to numbers that are being activated or have already ported, because the PSTN would send those calls back to this edge")
 	}
 	l := c.listenerRef(under(path, "listener"), r.Listener)
 	if r.Builtin != "" {
@@ -47,7 +47,7 @@ func (c *checker) route(path string, r *Route) {
 		return
 	}
 	if r.Line != "" {
-		c.mistake(under(path, "line"), "applies only to built-in routes", "add builtin: testline, or remove it")
+		c.mistake(under(path, "line"), "applies only to built-in routes", "remove this key, or add builtin: testline to the route")
 	}
 	if uris := c.destinations(path, r); len(r.Gateways) == 0 && !uris {
 		c.mistake(under(path, "gateways"), "at least one gateway is required", "add one, such as { id: lg1, uri: \"sip:192.0.2.20:5060\" }")
@@ -75,7 +75,7 @@ func (c *checker) builtin(path string, r *Route) {
 		c.mistake(key, "does not apply to a built-in route", "remove it")
 	}
 	if len(r.Gateways) > 0 {
-		c.mistake(under(path, "gateways"), "a built-in route cannot have gateways", "remove either gateways or builtin")
+		c.mistake(under(path, "gateways"), "a built-in route cannot have gateways", "remove either the gateways key or the builtin key")
 	}
 }
 
@@ -118,7 +118,7 @@ func (c *checker) rescue(path string, r *Route) {
 	c.rate(under(path, "cps"), r.Rescue.CPS)
 	c.between(under(path, "burst"), r.Rescue.Burst, 0, 100000)
 	if c.given(path) && r.Rescue.CPS == 0 {
-		c.mistake(path, "allows no calls because cps is 0", "set a rate such as cps: 5, or remove rescue")
+		c.mistake(path, "allows no calls because cps is 0", "set a rate such as cps: 5, or remove the rescue section")
 	}
 	for i, code := range r.Rescue.On {
 		switch p := at(under(path, "on"), i); {
@@ -247,7 +247,7 @@ func (c *checker) defaultRoute(authority, id string) {
 	case id != "":
 		c.mistake(path, "unknown route "+c.show(path, id), suggest(id, known))
 	case !c.reported(path) && !c.reported("defaults"):
-		c.warn("defaults", "no default route for "+authority+", so calls to that side are rejected unless the number's record specifies a route")
+		c.warn("defaults", "the "+authority+" side has no default route, so calls to that side are rejected unless the number's record specifies a route")
 	}
 }
 
@@ -279,7 +279,7 @@ func ParseHop(uri string) (Hop, error) {
 	case !ok || !h.Secure && !strings.EqualFold(scheme, "sip"):
 		return h, errors.New("is not a SIP URI; use the form sip:host:port")
 	case strings.Contains(rest, "@"):
-		return h, errors.New("has a user part; remove it, because the called number is inserted there")
+		return h, errors.New("has a user part; remove it, because the edge uses the called number as the user part")
 	case strings.Contains(rest, "?"):
 		return h, errors.New("contains URI headers; use egress.headers_add instead")
 	}

@@ -47,7 +47,7 @@ func (c *checker) trunk(path string, t *Trunk) {
 	c.trunkLimits(under(path, "limits"), t.Limits)
 	c.enum(under(path, "media"), t.Media, "direct", "anchor")
 	if t.NAT && t.Media == "direct" {
-		c.warn(under(path, "nat"), "corrects addresses in SDP only for anchored calls; set media: anchor on this trunk or on a route")
+		c.warn(under(path, "nat"), "can correct the addresses in SDP only if calls are anchored; set media: anchor on this trunk or on a route")
 	}
 	c.enum(under(path, "session_timer"), t.SessionTimer, "transparent", "insert")
 	if t.Hide && t.Media == "direct" {
@@ -64,7 +64,7 @@ func (c *checker) identification(path string, t *Trunk, l *Listener) {
 			`add the allowed source addresses (a wide range such as "0.0.0.0/0" works only over TCP and TLS)`)
 	}
 	if len(t.Sources) == 0 && t.TLSSubject == "" && t.Digest == nil {
-		c.mistake(sources, "sources or tls_subject is required to identify this trunk's calls",
+		c.mistake(sources, "the trunk has no source addresses or certificate name to identify its calls",
 			`add sources: [ "192.0.2.0/24" ] or tls_subject: NAME`)
 	}
 	for i, s := range t.Sources {
@@ -110,7 +110,7 @@ func (c *checker) sharedSources(path string, t *Trunk) {
 		believed bool
 	}{{"test_override", t.Trust.TestOverride}, {"routing_number", t.Trust.RoutingNumber}} {
 		if claim.believed {
-			c.warn(under(path, claim.leaf), "other customers of "+carrier+" send calls from the same addresses and would be trusted too; add digest authentication, or set this to false")
+			c.warn(under(path, claim.leaf), "other customers of "+carrier+" send calls from the same addresses and would be trusted too; add digest authentication, or set this key to false")
 		}
 	}
 }
@@ -145,7 +145,7 @@ func Wide(p netip.Prefix) bool {
 func (c *checker) wideDigest(path string, s Source, t *Trunk, l *Listener) {
 	streams := func(l Listener) bool { return l.Transport == "tcp" || l.Transport == "tls" }
 	if l != nil && !streams(*l) || l == nil && t.Listener == "" && !slices.ContainsFunc(c.edge.SIP.Listen, streams) {
-		c.mistake(path, s.String()+" is too wide for digest authentication over UDP, and this trunk has no TCP or TLS listener",
+		c.mistake(path, s.String()+" is too wide an address range for digest authentication over UDP, and this trunk has no TCP or TLS listener",
 			"use a TCP or TLS listener, or narrow the range")
 	}
 }
@@ -155,7 +155,7 @@ func (c *checker) trunkLimits(path string, l TrunkLimits) {
 	c.between(under(path, "burst"), l.Burst, 0, 1_000_000)
 	c.between(under(path, "concurrent"), l.Concurrent, 0, 10_000_000)
 	if l.Burst > 0 && l.CPS == 0 && !c.reported(under(path, "cps")) {
-		c.mistake(under(path, "burst"), "has no effect without cps", "add cps or remove burst")
+		c.mistake(under(path, "burst"), "has no effect without cps", "set cps, or remove the burst key")
 	}
 }
 
@@ -187,7 +187,7 @@ func (c *checker) overlap(trunk, source, other int) {
 		c.mistake(path, text+" is listed twice", "remove the duplicate")
 		return
 	}
-	c.mistake(path, fmt.Sprintf("%s is also a source of trunk %s (line %d) on the same listener", text, c.edge.Trunks[other].ID, c.lineOf(at("trunks", other))),
+	c.mistake(path, fmt.Sprintf("%s is also a source address of trunk %s (line %d) on the same listener", text, c.edge.Trunks[other].ID, c.lineOf(at("trunks", other))),
 		"remove it from one trunk, or distinguish the trunks by port, listener or tls_subject")
 }
 

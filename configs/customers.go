@@ -49,7 +49,7 @@ func (c *checker) customers() {
 	if all.Webhook.URL != "" {
 		c.webhook(under(path, "webhook.url"), all.Webhook.URL)
 	} else if len(all.Templates) > 0 && all.SMTP == nil {
-		c.mistake(under(path, "webhook.url"), "is missing", "set this key or customers.smtp, or remove customers.templates")
+		c.mistake(under(path, "webhook.url"), "is missing", "customers.templates requires a way to send messages, so set this key or customers.smtp, or remove the templates")
 	}
 	if strings.ContainsFunc(all.Company, unicode.IsControl) {
 		c.mistake(under(path, "company"), "contains a control character", "use a single line of text")
@@ -82,7 +82,7 @@ func (c *checker) smtp(path string, s *SMTP) {
 	switch key := under(path, "security"); {
 	case s.Security != "" && !c.enum(key, s.Security, "starttls", "tls", "none"):
 	case s.Security == "none" && s.Username != "" && !isLocalhost(host):
-		c.mistake(key, "security: none would send the password unencrypted", "use starttls or tls")
+		c.mistake(key, `"none" would send the password unencrypted`, "use starttls or tls")
 	case s.Security != "tls" && port == "465":
 		c.warn(key, "port 465 normally requires security: tls")
 	}
@@ -107,7 +107,7 @@ func (c *checker) statusPage(path string, p *StatusPage) {
 	key := under(path, "url")
 	switch u, err := url.Parse(p.URL); {
 	case p.URL == "" && p.Listen.IsValid():
-		c.mistake(key, "is missing", "set the URL at which customers reach this listener, such as https://port.example.com")
+		c.mistake(key, "is missing", "set it to the public URL of the status page, such as https://port.example.com")
 	case p.URL == "":
 	case err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.User != nil || strings.ContainsAny(p.URL, "?# "):
 		c.mistake(key, "is not a base URL", "use the form https://port.example.com, without credentials or a query")
@@ -128,7 +128,7 @@ func (c *checker) statusPage(path string, p *StatusPage) {
 	if p.TLS != nil {
 		c.pair(under(path, "tls"), p.TLS.Cert, p.TLS.Key)
 		if p.TLS.Cert == "" {
-			c.mistake(under(path, "tls.cert"), "is missing", "set cert and key, or remove tls to serve plain HTTP behind a proxy")
+			c.mistake(under(path, "tls.cert"), "is missing", "set both cert and key, or remove the tls section to serve plain HTTP behind a proxy")
 		}
 		c.authorities(under(path, "tls.client_ca"), p.TLS.ClientCA)
 	}

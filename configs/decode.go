@@ -166,7 +166,7 @@ func (d *decoder) merge(n *yaml.Node, path string, found map[string][2]*yaml.Nod
 			s = s.Alias
 		}
 		if s.Kind != yaml.MappingNode {
-			d.fail(s, path, "<< requires an alias of a mapping", "use the form << : *name")
+			d.fail(s, path, "the YAML merge key (<<) must refer to a mapping", "use the form << : *name")
 			continue
 		}
 		// One level is enough for a shared block, and cannot run in circles.

@@ -111,7 +111,7 @@ profiles:                             # custom carrier profiles, and field-level
       not_ours: { code: 410, cause: 1 }
       overload: { code: 503, cause: 42, retry_after: 10s }
 
-routes:                               # where to send calls for each side
+routes:                               # where to send calls for each side (legacy and SpeakOps)
   - id: legacy-main
     authority: legacy                 # legacy or speakops
     target: direct_sip                # how to reach the legacy provider: direct_sip, shadow_did, rn_pinned or pstn_same_tn
@@ -201,7 +201,7 @@ media:                                # the RTP relay for anchored calls
   # bind: "10.0.0.5"                  # the local address, if this host is behind 1:1 NAT
   ports: 20000-29999                  # each stream uses two port pairs, so this range supports 2,500 calls
   inactivity: 60s                     # a stream is inactive after this long with no packets, if both ends should be sending
-  on_inactivity: release              # release frees the ports until the next re-INVITE; hangup sends BYE to both sides
+  on_inactivity: release              # "release" frees the RTP ports until the next re-INVITE; "hangup" sends BYE to both parties
   drain_timeout: 4h                   # how long to wait for anchored calls to end during shutdown
   realtime: auto                      # relay media at real-time priority if permitted (LimitRTPRIO=1 or CAP_SYS_NICE);
                                       # true: fail to start if it is not permitted; false: never use it
@@ -235,10 +235,10 @@ cutover:
   guard: 1s                           # minimum delay from the last edge's acknowledgment until the change takes effect
   prepare_timeout: 5s                 # how long to wait for all edges to acknowledge a change
   init: explicit                      # explicit: run cutoverctl store init yourself; auto: initialize a new Redis automatically
-  settle_grace: 24h                   # how long after a port to settle the cutover; routing then follows the number records again
+  settle_grace: 24h                   # the delay from a completed port until its cutover settles; routing then follows the number records again
   # override_max: 24h                 # a longer override requires a second person's approval; default: no limit
   require_second_person: true         # the author of a plan cannot approve it
-  preflight: page                     # if the new side is down a minute before a flip: page alerts an operator; hold also delays the flip
+  preflight: page                     # if the new side is down a minute before a flip: "page" alerts an operator; "hold" also delays the flip
   silent_edge: wait                   # what to do about an edge that stops responding: wait for an operator, or remove it
   accepted_warnings: []               # lint warnings accepted for every cutover: no_replica, no_rollback_plan, no_way_back,
                                       # checklist_open, foc_on_weekend, window_long, destination_missing

@@ -56,7 +56,7 @@ func (c *checker) cipherSuites(path string, names *[]string) {
 		case n < 0:
 			c.mistake(p, c.show(p, name)+" is not the IANA name of a supported TLS 1.2 cipher suite", suggest(name, known))
 		case suites[n].Insecure:
-			c.warn(p, name+" is weak; enable it only if a peer does not support a stronger suite")
+			c.warn(p, name+" is weak; enable it only for a peer that supports nothing stronger")
 		}
 	}
 }

@@ -80,7 +80,7 @@ func (c *checker) lookups() {
 		}
 		name := cmp.Or(s.Name, s.Type)
 		if c.id(under(path, "name"), name); names[name] {
-			c.mistake(path, "another source is named "+quote(name), "give each source a unique name")
+			c.mistake(path, "another lookup source is already named "+quote(name), "give each source a unique name")
 		}
 		names[name] = true
 		c.lookupSource(path, s)
@@ -94,7 +94,7 @@ func (c *checker) lookups() {
 		names[name] = true
 		for j, spid := range p.SPIDs {
 			if key := at(under(path, "spids"), j); !spidForm.MatchString(spid) || spid == "0000" {
-				c.mistake(key, c.show(key, spid)+" is not a valid SPID", "use four digits or uppercase letters")
+				c.mistake(key, c.show(key, spid)+" is not a valid SPID", "use four characters, each a digit or an uppercase letter")
 			}
 		}
 		for j, lrn := range p.LRNs {
@@ -115,7 +115,7 @@ func (c *checker) durationBetween(path string, d, low, high time.Duration) {
 func (c *checker) lookupSource(path string, s *LookupSource) {
 	for _, key := range []string{"url", "fields", "token", "uri", "from", "username", "password"} {
 		if c.given(under(path, key)) && !slices.Contains(lookupKeys[s.Type], key) {
-			c.mistake(under(path, key), "does not apply to type "+s.Type, "remove it")
+			c.mistake(under(path, key), "does not apply to a lookup source of type "+quote(s.Type), "remove it")
 		}
 	}
 	if !(s.Rate >= 0.1 && s.Rate <= 1000) {

@@ -204,7 +204,7 @@ func (c *checker) profiles() {
 		}
 		names[p.Name] = i
 		if !c.given(under(path, "name")) {
-			c.mistake(under(path, "name"), "is missing", "use the name of a built-in profile to override it, or choose a new name and set base")
+			c.mistake(under(path, "name"), "is missing", "use the name of a built-in profile to override it, or choose a new name and set the base key to the profile to inherit from")
 		} else {
 			c.id(under(path, "name"), p.Name)
 		}
@@ -241,7 +241,7 @@ func (c *checker) profile(path string, p Profile) {
 	for i, name := range p.Headers.PassByeRefer {
 		path := at(under(path, "headers.pass_bye_refer"), i)
 		if c.header(path, name, true); !strings.HasPrefix(strings.ToUpper(name), "X-") {
-			c.mistake(path, c.show(path, name)+" is not an X- header", "to pass other headers, remove them from strip_upstream")
+			c.mistake(path, c.show(path, name)+" is not an X- header", "to pass any other header through, remove it from strip_upstream")
 		}
 	}
 	_, faults := compileProfile(p)

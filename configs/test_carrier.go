@@ -51,7 +51,7 @@ func (c *checker) testCarrier() {
 		}
 		if tls := under(path, "tls"); c.given(tls) {
 			if hop.Transport != "tls" {
-				c.mistake(tls, "applies only to TLS, but the carrier's uri uses another transport", "remove tls or add ;transport=tls to the uri")
+				c.mistake(tls, "applies only to TLS, but the carrier's uri uses another transport", "remove the tls section, or add ;transport=tls to the uri")
 			}
 			c.clientTLS(tls, t.TLS)
 		}

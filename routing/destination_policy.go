@@ -56,7 +56,7 @@ func (p *DestinationPolicy) CheckAddr(at netip.AddrPort) error {
 	addr := at.Addr().Unmap()
 	switch {
 	case slices.Contains(p.Self, netip.AddrPortFrom(addr, at.Port()).String()):
-		return errors.New("is this edge itself")
+		return errors.New("points to this edge's own address")
 	case addr.IsUnspecified() || addr.IsMulticast():
 		return errors.New("is not a unicast address")
 	case isPublic(addr):
@@ -93,15 +93,15 @@ func (p *DestinationPolicy) checkURI(public PublicNumber, d Destination) error {
 	}
 	if u.Addr.IsValid() {
 		if !slices.ContainsFunc(p.Networks, func(n netip.Prefix) bool { return n.Contains(u.Addr) }) {
-			return errors.New(notListed + "; add its network there")
+			return errors.New(notListed + "; add its network to that list")
 		}
 		return p.CheckAddr(netip.AddrPortFrom(u.Addr, u.port()))
 	}
 	if slices.Contains(p.Self, u.Host+":"+strconv.Itoa(int(u.port()))) {
-		return errors.New("is this edge itself")
+		return errors.New("points to this edge's own address")
 	}
 	if !slices.ContainsFunc(p.Domains, func(d string) bool { return u.Host == d || strings.HasSuffix(u.Host, "."+d) }) {
-		return errors.New(notListed + "; add its domain there")
+		return errors.New(notListed + "; add its domain to that list")
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func (p *DestinationPolicy) checkNumber(public, n PublicNumber) error {
 	case p.lists(n):
 		return nil
 	case p.AllowsURIs() || len(p.Prefixes) > 0:
-		return errors.New(notListed + "; add its prefix there")
+		return errors.New(notListed + "; add its prefix to that list")
 	}
 	return checkTariff(public, n)
 }
@@ -131,7 +131,7 @@ func (p *DestinationPolicy) lists(n PublicNumber) bool {
 func checkTariff(public, n PublicNumber) error {
 	switch {
 	case tariff.Premium(n):
-		return errors.New("is a premium-rate number and " + notListed + "; add its prefix there")
+		return errors.New("is a premium-rate number and " + notListed + "; add its prefix to that list")
 	case !tariff.Domestic(public, n):
 		return errors.New("is an international number; to allow it, add its prefix to the route's destinations.allow")
 	}
@@ -142,7 +142,7 @@ func checkTariff(public, n PublicNumber) error {
 const maxHops = 8
 
 // ErrDestinationLoop means that calls sent to a destination would come back to the number.
-var ErrDestinationLoop = errors.New("leads back to the number itself")
+var ErrDestinationLoop = errors.New("would loop calls back to the same public number")
 
 // CheckDestination reports why r may not send calls for a public number to the destination
 // of its side, or nil if it may. lookup returns the destinations of other numbers; a chain

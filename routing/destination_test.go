@@ -10,7 +10,7 @@ import (
 func TestCheckDestination(t *testing.T) {
 	for _, c := range []struct{ allow, destination, want string }{
 		{"", "+14155550100", ""},
-		{"", "+12025550143", "leads back"},
+		{"", "+12025550143", "would loop calls back"},
 		{"", "+12029760100", "premium"},
 		{"", "+442079460113", "is an international number"},
 		{"", "+12029110000", ""},

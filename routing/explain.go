@@ -66,7 +66,7 @@ func (t *trace) stale(stale bool) {
 		return
 	}
 	if stale {
-		t.say("table", "too stale to confirm that the number does not exist")
+		t.say("table", "too stale to be sure that the number has no record")
 		return
 	}
 	t.say("table", "fresh")
@@ -81,7 +81,7 @@ func (t *trace) override(o *Override, kind OverrideKind, sure bool) {
 	case o.Kind == OverrideNone:
 		t.say("override", "none")
 	case !sure:
-		t.say("override", "%s, but the override (%s) starts or ends within this edge's clock error", kind, o.span())
+		t.say("override", "%s, but the override (%s) starts or ends too close to the call, given this edge's clock uncertainty", kind, o.span())
 	case kind == OverrideNone:
 		t.say("override", "%s is not active; it applies during %s", o.Kind, o.span())
 	default:
@@ -101,13 +101,13 @@ func (t *trace) emergency(side RoutingAuthority) {
 
 func (t *trace) standby() {
 	if t != nil {
-		t.say("standby", "this edge left the fleet and cannot reach any member, so it may have missed a cutover of this number")
+		t.say("standby", "this edge left the fleet and cannot reach any edge that is still in it, so it may have missed a cutover of this number")
 	}
 }
 
 func (t *trace) psap() {
 	if t != nil {
-		t.say("psap", "an emergency callback bypasses the block")
+		t.say("psap", "the number is blocked, but emergency callbacks are exempt")
 	}
 }
 
@@ -119,7 +119,7 @@ func (t *trace) timeline(line *Timeline, at Interval, authority RoutingAuthority
 		t.say("timeline", "revision %d: %s; now %s", line.revision, line, authority)
 		return
 	}
-	t.say("timeline", "revision %d: %s; the call is too close to a flip, given the clock error of %s", line.revision, line, at.Width()/2)
+	t.say("timeline", "revision %d: %s; the call is too close to a flip, given the clock uncertainty of %s", line.revision, line, at.Width()/2)
 }
 
 // String is the whole timeline: "legacy until 2026-03-01T10:00:00Z then speakops".
@@ -163,9 +163,9 @@ func (t *trace) chain(c *Call, back bool) {
 	verdict := "This is a loop: the network is routing the call back to this edge"
 	switch {
 	case c.Rang:
-		verdict = "This is not a loop: the number has rung on the legacy side since the first call"
+		verdict = "This is not a loop: a call to this number has rung on the legacy side since the first of these calls began"
 	case !back:
-		verdict = "This is not a loop: the number does not route to this edge yet"
+		verdict = "This is not a loop: the network does not route this number to the edge yet"
 	}
 	t.say("loop_guard", "%d consecutive calls from this caller have not started ringing. %s", c.Depth, verdict)
 }

@@ -27,7 +27,7 @@ func NewTimeline(revision uint64, first RoutingAuthority, turns ...Turn) (Timeli
 	now := first
 	for i, turn := range turns {
 		if i > 0 && !turn.At.After(turns[i-1].At) {
-			return Timeline{}, fmt.Errorf("timeline: turn %d at %s is not after turn %d at %s; step times must be strictly increasing",
+			return Timeline{}, fmt.Errorf("timeline: step %d at %s is not after step %d at %s; step times must be strictly increasing",
 				i+1, turn.At.UTC().Format(time.RFC3339Nano), i, turns[i-1].At.UTC().Format(time.RFC3339Nano))
 		}
 		if turn.Authority != now {

@@ -78,9 +78,9 @@ func wrongWay(roads *roads, from, to PortingState) string {
 	after := from.ComesToUs()
 	switch {
 	case to == NoPort:
-		return "the porting state cannot be cleared; a port ends by settling, canceling or snapping back"
+		return "the porting state cannot be cleared; a port ends only when it is settled, canceled or snapped back"
 	case roads[from] == nil || len(roads[from]) == 1 && roads[from][0] == Draft:
-		return "this port has ended; a new port starts in draft"
+		return "this port has ended; a new port must start in the draft state"
 	case after && (to == Cancelled || to == CancelPending) && leads(roads, from, SnapbackPending):
 		return "a port cannot be canceled after activation; reversing it requires a snapback (snapback_pending)"
 	case after && (to == Cancelled || to == CancelPending) && leads(roads, from, ROCReversed):
@@ -88,7 +88,7 @@ func wrongWay(roads *roads, from, to PortingState) string {
 	case from == Settled && to == Armed:
 		return "a settled number cannot be armed again; start a new port"
 	case from == Armed && (to == Ported || to == PartiallyActive || to == Settled):
-		return "activation cannot be skipped (armed -> activating)"
+		return "the activating state cannot be skipped (armed -> activating)"
 	}
 	names := make([]string, len(roads[from]))
 	for i, s := range roads[from] {

@@ -241,7 +241,7 @@ func (s *Shares) tell(err error, trunks int) {
 	case err != nil && !was:
 		s.o.Log.Warn("shared limits: Redis is not responding; keeping this edge's current share of each limit", "trunks", trunks, "error", err)
 	case err == nil && was:
-		s.o.Log.Info("shared limits: Redis is responding again; rebalancing shares", "trunks", trunks)
+		s.o.Log.Info("shared limits: Redis is responding again; redistributing the limits among the edges", "trunks", trunks)
 	}
 }
 

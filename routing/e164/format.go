@@ -26,7 +26,7 @@ func ParseFormat(s string) (Format, error) {
 	if s == "" {
 		return WithPlus, nil
 	}
-	return 0, fmt.Errorf("number_format %.40q is not one of e164, digits, national", s)
+	return 0, fmt.Errorf("number_format %.40q is not valid; use e164, digits or national", s)
 }
 
 func (f Format) String() string {

@@ -110,7 +110,7 @@ func (f *Feed) listed(ctx context.Context, src *source) (of []found, err error) 
 			if n, _, ok := f.keys.number(key); ok {
 				of = append(of, found{key, n})
 			} else {
-				f.fault(&f.counts.garbage, &KeyError{key, "the key name is not a number in this partition"})
+				f.fault(&f.counts.garbage, &KeyError{key, "the key name does not match a phone number in this partition"})
 			}
 		}
 		return nil
@@ -184,7 +184,7 @@ func (f *Feed) judge(ctx context.Context, src *source) error {
 	})
 	if lost+ahead > 0 {
 		f.counts.repairs.Add(1)
-		f.opts.Log.Warn("records were modified directly in Redis; applying the newer ones, and keeping deleted or reverted ones in memory marked as lost",
+		f.opts.Log.Warn("number records were modified directly in Redis; newer versions are applied, and deleted or reverted records are kept in memory and marked as lost",
 			"lost_in_store", lost, "taken", ahead)
 	}
 	return err

@@ -19,7 +19,7 @@ func TestImportChecksDestinations(t *testing.T) {
 	for _, c := range []struct{ row, want string }{
 		{"+12025550100,,+1 (202) 555-0101", ""},
 		{"+12025550101,,+12025550102", ""},
-		{"+12025550102,,+12025550100", "leads back"},
+		{"+12025550102,,+12025550100", "would loop calls back"},
 		{"+12025550103,,+19005550100", "premium"},
 		{"+12025550104,,sip:a.pbx.example", "not allowed"},
 		{"+12025550104,pbx,sip:a.pbx.example", ""},

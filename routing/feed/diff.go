@@ -184,7 +184,7 @@ func (s *Store) numbers(ctx context.Context, bad func(error)) (all []routing.Pub
 				if n, _, ok := s.keys.number(key); ok {
 					all = append(all, n)
 				} else {
-					bad(&KeyError{key, "the key name is not a number in this partition"})
+					bad(&KeyError{key, "the key name does not match a phone number in this partition"})
 				}
 			}
 			mu.Unlock()

@@ -117,7 +117,7 @@ func (f *Feed) reconcile(at int, p *partition) {
 		// that cannot be read, or one written past the script.
 		d.settled, d.scanned = difference, false
 		f.counts.disputed.Add(1)
-		f.opts.Log.Error("partition digest does not match its records in Redis; check them with sipedge numbers diff",
+		f.opts.Log.Error("partition checksum does not match the records in Redis; check the records with sipedge numbers diff",
 			"meta", f.keys.meta(at), "seq", p.seq)
 	default:
 		d.scanned, p.known = true, false

@@ -129,7 +129,8 @@ func advice(err error) string {
 	var moved *MovedError
 	switch {
 	case errors.As(err, &succeeded):
-		return "the server reports that it is the master, but it has been replaced, so its data may be stale. Stop it or make it a replica, then connect to the current master. If this server is the correct master, restart this edge"
+		return "the server reports that it is the master, but another server has taken over, so its data may be stale. " +
+			"Stop it or make it a replica, then connect to the current master. If you are sure that this server is the current master, restart this edge instead"
 	case errors.As(err, &moved):
 		return moved.Error()
 	case errors.As(err, &demoted):
@@ -137,7 +138,8 @@ func advice(err error) string {
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return "connection refused; start redis-server, or check the address"
 	case errors.As(err, &certificate):
-		return fmt.Sprintf("the server's certificate is not trusted (%.200s); set its CA in redis.tls.ca (or in SSL_CERT_FILE for a rediss:// address), and use the host name in the certificate", certificate.Err)
+		return fmt.Sprintf("the server's certificate is not trusted (%.200s); specify its CA certificate in redis.tls.ca (or in SSL_CERT_FILE for a rediss:// address), "+
+			"and use the host name in the certificate", certificate.Err)
 	case errors.As(err, &dns):
 		return fmt.Sprintf("cannot resolve %.80q; check the address", dns.Name)
 	case is("NOAUTH"), is("WRONGPASS"), strings.Contains(text, "invalid username-password"):
@@ -156,7 +158,7 @@ func advice(err error) string {
 	case is("READONLY"):
 		return "the server is a read-only replica; connect to the master"
 	case is("TRYAGAIN"):
-		return "a slot is migrating to another node; try again shortly"
+		return "a Redis Cluster hash slot is migrating to another node; try again shortly"
 	case is("LOADING"):
 		return "the server is still loading its data; try again shortly"
 	case is("OOM"):

@@ -90,7 +90,7 @@ var vocabulary = []field{
 		func(n *routing.Number) string { return n.LRN }, trimmed},
 	text(fieldLegacyRoute, func(n *routing.Number) *routing.RouteID { return &n.LegacyRoute }, trimmed),
 	text(fieldSpeakOpsRoute, func(n *routing.Number) *routing.RouteID { return &n.SpeakOpsRoute }, trimmed),
-	{fieldOverride, "force_legacy, force_speakops or block, with override_until, override_reason and override_author; or none",
+	{fieldOverride, `"none", or one of "force_legacy", "force_speakops" and "block" together with override_until, override_reason and override_author`,
 		func(n *routing.Number, s string) (err error) {
 			if s != "" {
 				n.Override.Kind, err = routing.ParseOverrideKind(s)

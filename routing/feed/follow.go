@@ -58,7 +58,7 @@ func (f *Feed) isAway(err error) {
 	if f.away == nil {
 		away := &AwayError{Address(f.rdb), err}
 		if f.asOf.Load() != nil {
-			f.opts.Log.Error("cannot sync numbers from Redis; routing from memory", "error", away, "age", f.Age())
+			f.opts.Log.Error("cannot sync numbers from Redis; routing calls with the records in memory", "error", away, "age", f.Age())
 		} else {
 			f.opts.Log.Error("cannot load numbers from Redis; refusing calls until they are loaded", "error", away)
 		}

@@ -65,7 +65,7 @@ func approvalProblem(detail string) string {
 	rule, value, _ := strings.Cut(detail, " ")
 	switch rule {
 	case "side":
-		return fmt.Sprintf("the number last belonged to %s, so assigning it to the other side requires a cutover or a second person's approval", value)
+		return fmt.Sprintf("the number was last assigned to the %s side, so assigning it to the other side requires a cutover or a second person's approval", value)
 	case "path":
 		return fmt.Sprintf("the number is in %s, so changing a route or destination requires a second person's approval", describeCutover(value))
 	}

@@ -151,8 +151,8 @@ func TestGuard(t *testing.T) {
 		want   string // in the refusal
 	}{
 		{"same side after a deletion", []string{"legacy", "delete"}, fixedGuard{rules: two}, "legacy", ""},
-		{"other side after a deletion", []string{"legacy", "delete"}, fixedGuard{rules: two}, "speakops", "last belonged to legacy"},
-		{"other side by way of none", []string{"legacy", "delete", "none", "delete"}, fixedGuard{rules: two}, "speakops", "last belonged to legacy"},
+		{"other side after a deletion", []string{"legacy", "delete"}, fixedGuard{rules: two}, "speakops", "was last assigned to the legacy side"},
+		{"other side by way of none", []string{"legacy", "delete", "none", "delete"}, fixedGuard{rules: two}, "speakops", "was last assigned to the legacy side"},
 		{"first side of a number", []string{"none", "delete"}, fixedGuard{rules: two}, "speakops", ""},
 		{"other side without the rule", []string{"legacy", "delete"}, fixedGuard{}, "speakops", ""},
 		{"route in a cutover", []string{"legacy"}, fixedGuard{two, "c-7"}, "legacy speakops_route=x", "live cutover c-7"},

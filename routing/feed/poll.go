@@ -124,7 +124,7 @@ func readMeta(cmd *redis.SliceCmd) (m meta, err error) {
 	m.incarnation = incarnation
 	m.seq, err = strconv.ParseUint(seq, 10, 63)
 	if err != nil || !ok {
-		return m, &FieldError{"meta", "the incarnation or seq field is missing or not a number"}
+		return m, &FieldError{"meta", `the "incarnation" field is missing, or the "seq" field is missing or not a number`}
 	}
 	if len(values) > 2 {
 		text, _ := values[2].(string)

@@ -34,7 +34,7 @@ type role struct {
 type SucceededError struct{ Address, History string }
 
 func (e *SucceededError) Error() string {
-	return fmt.Sprintf("redis at %.80s reports that it is the master, but it has been replaced (replication ID %.40s is obsolete), so its data may be stale", e.Address, e.History)
+	return fmt.Sprintf("redis at %.80s reports that it is the master, but another server has taken over (replication ID %.40s is obsolete), so its data may be stale", e.Address, e.History)
 }
 
 // MovedError says that Sentinel names another master than the one followed.

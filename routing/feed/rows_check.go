@@ -80,7 +80,7 @@ const maxForeign = 10
 // a long list of one are looked at.
 func (r *rowReader) looksForeign() {
 	if r.bare > 0 {
-		r.note("%s: numbers without a plus sign (%d) were assumed to include a country code (12025550143 is read as +12025550143); for national numbers, add --country", r.file, r.bare)
+		r.note("%s: numbers without a plus sign (%d in total) were assumed to include a country code (12025550143 is read as +12025550143); for national numbers, add --country", r.file, r.bare)
 	}
 	var count [1000]int
 	home := uint16(1)
@@ -146,7 +146,7 @@ func contradictions(n *routing.Number, fail report) {
 	if err := n.Override.Check(); err != nil {
 		fail(fieldOverride, err.Error(), named[fieldOverride].want)
 	} else if n.Override != (routing.Override{}) && n.Override.Kind == routing.OverrideNone {
-		fail(fieldOverride, "nothing, but other override columns have values", named[fieldOverride].want)
+		fail(fieldOverride, "no value (although other override columns have values)", named[fieldOverride].want)
 	}
 }
 
@@ -177,7 +177,7 @@ func western(value string) string {
 	if err != nil || !utf8.ValidString(read) {
 		return "a file saved as \"CSV UTF-8\""
 	}
-	return fmt.Sprintf("UTF-8; if the text should read %s, add --encoding windows-1252; otherwise pass the file's encoding, or save it as \"CSV UTF-8\"", quoted(read))
+	return fmt.Sprintf("UTF-8; if the text should read %s, add --encoding windows-1252; otherwise set --encoding to the file's encoding, or save the file as \"CSV UTF-8\"", quoted(read))
 }
 
 // garbled tells of text whose UTF-8 somebody opened as Windows-1252, as Excel does with

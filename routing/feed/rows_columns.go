@@ -51,7 +51,7 @@ var beginnings = []string{"startnumber", "startingnumber", "firstnumber", "fromn
 var unclear = func() map[string]string {
 	m := map[string]string{"authority": "the exact heading routing_authority, because this column controls routing"}
 	for _, name := range []string{"carrier", "carriername", "provider", "providername", "serviceprovider", "telco", "operator", "sp"} {
-		m[name] = "losing_provider, current_serving_provider, underlying_carrier or original_assignee"
+		m[name] = "a more specific heading (losing_provider, current_serving_provider, underlying_carrier or original_assignee)"
 	}
 	return m
 }()
@@ -174,7 +174,7 @@ func (r *rowReader) lookUpColumn(name string) (word string, mapped bool, expecte
 	if word != "" {
 		return word, false, ""
 	}
-	mapping := fmt.Sprintf("; add --map %q with the intended column name, or leave COLUMN empty to ignore it", strings.TrimSpace(name)+"=COLUMN")
+	mapping := fmt.Sprintf("; add --map %q, replacing COLUMN with the intended column name (or with nothing, to ignore the column)", strings.TrimSpace(name)+"=COLUMN")
 	if meanings := unclear[key]; meanings != "" {
 		return "", false, meanings + mapping
 	}

@@ -99,7 +99,7 @@ func TestNumbersInParts(t *testing.T) {
 		{name: "Italian area codes", country: "IT", text: "Area Code,Number\n06,69821234\n2,12345678\n333,1234567\n", numbers: "+390669821234 +390212345678 +393331234567"},
 		{name: "states are not countries", country: "US", text: "State,DID\nCA,2025550140\nDE,2025550141\n", numbers: dc2},
 		{name: "trunk zero", text: "DID\n+49 089 7654321\n+44 020 7946 0140\n+39 06 6982 1234\n", numbers: "+49897654321 +442079460140 +390669821234"},
-		{name: "trunk zero in E.164", text: "DID\n+490897654321\n", numbers: "+49897654321", says: "has a trunk prefix after its country code"},
+		{name: "trunk zero in E.164", text: "DID\n+490897654321\n", numbers: "+49897654321", says: "has a national dialing prefix after its country code"},
 		{name: "trunk zero in a stored record", text: "DID,revision\n+490897654321,7\n", numbers: "+490897654321", fields: "legacy"},
 	})
 }
@@ -120,7 +120,7 @@ func TestRangesInColumns(t *testing.T) {
 		{name: "German last digits", country: "DE", text: "Vorwahl;Rufnummer;Range End\n089;7654320;21\n", numbers: "+49897654320 +49897654321"},
 		{name: "direct dial", country: "DE", text: "Vorwahl;Rufnummer;Durchwahl von;Durchwahl bis\n089;76543-0;10;11\n", numbers: "+49897654310 +49897654311"},
 		{name: "direct dial of two lengths", country: "DE", text: "Rufnummer;Durchwahl von;Durchwahl bis\n089 76543;10;299\n", says: "the same number of digits"},
-		{name: "range or direct dial", country: "DE", text: "Rufnummer\n089 7654320-29\n", numbers: "+4989765432029", says: "if it is a range, write both ends"},
+		{name: "range or direct dial", country: "DE", text: "Rufnummer\n089 7654320-29\n", numbers: "+4989765432029", says: "if it is a range, write the first and last numbers"},
 		{name: "overlap", text: "DID\n+12025550142\n+12025550140 - +12025550149\n", says: "f:3: \"DID\": found +12025550142, which is already on line 2"},
 	})
 }
@@ -199,7 +199,7 @@ func TestOrdinaryExports(t *testing.T) {
 		{name: "quotes in TSV", text: "Customer\tDID\n\"Big\" Al\t+12025550140\n\"\t+12025550141\n5\" Nails\t+12025550142\n", numbers: dc3, fields: `customer_assignment "Big" Al`},
 		{name: "line break in TSV", text: "Note\tDID\n\"a\nb \"\"c\"\"\"\t+12025550140\nx\t+12025550141\n", numbers: dc2, fields: "4 +12025550141"},
 		{name: "code fence", text: "```csv\n" + list + "```\n", numbers: dc2},
-		{name: "comment before JSON", text: "// export\n[{\"did\": \"+12025550140\"}]", says: "a comment or a code fence before JSON"},
+		{name: "comment before JSON", text: "// export\n[{\"did\": \"+12025550140\"}]", says: "a comment or a Markdown code fence before the JSON"},
 		{name: "repeated heading", text: list + "DID\r\n+12025550142\r\n", numbers: dc3},
 		{name: "Ctrl-Z", text: list + "\x1a", numbers: dc2},
 		{name: "Ctrl-Z in the middle", text: list + "\x1a\r\n+12025550142\r\n", says: `\x1a`},
@@ -261,7 +261,7 @@ func TestWorkbookConventions(t *testing.T) {
 		{name: "merged heading", numbers: dc1, says: "column 2 (no heading) has a phone number",
 			text: book([][]any{{"DIDs"}, {dc1, "+13035550150"}}, func(f *excelize.File) { _ = f.MergeCell(s, "A1", "B1") })},
 		{name: "struck through", text: styled(excelize.Style{Font: &excelize.Font{Strike: true}}, dc1, "+12025550141"), numbers: dc2,
-			says: "f:2: warning: rows with strikethrough were not skipped (affected rows: 1)"},
+			says: "f:2: warning: rows with strikethrough text were read like any other row (affected rows: 1)"},
 		{name: "struck rich text", numbers: dc1, says: "strikethrough", text: book(one, func(f *excelize.File) {
 			_ = f.SetCellRichText(s, "A2", []excelize.RichTextRun{{Text: dc1, Font: &excelize.Font{Strike: true}}})
 		})},

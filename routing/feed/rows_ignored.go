@@ -202,7 +202,7 @@ func (r *rowReader) reportIgnored() {
 			found = append(found, warning{line: g.first.line, text: g.describe()})
 		}
 		if !g.notCountries && g.suspect && g.foreignLine > 0 {
-			found = append(found, warning{line: g.foreignLine, text: fmt.Sprintf("%s specifies a different country, but the number is read with --country %s; to use the column, add --map %q",
+			found = append(found, warning{line: g.foreignLine, text: fmt.Sprintf("%s specifies a different country, but is ignored in favor of --country %s; to use the column, add --map %q",
 				g.place, r.plan.Country, g.heading+"="+partCountry)})
 		}
 	}
@@ -232,7 +232,7 @@ func (g *region) describe() string {
 	case g.heading == "":
 		return text
 	case o.own == 0 && mayBeNumberColumn(g.heading, example):
-		text += fmt.Sprintf(". If these are the numbers to read, add --map %q", g.heading+"="+fieldPublicNumber)
+		text += fmt.Sprintf(". To use these numbers, add --map %q", g.heading+"="+fieldPublicNumber)
 	case o.own != 0 && (g.mayEnd || o.First > o.own && o.First-o.own < e164.MaxSpan):
 		text += fmt.Sprintf(". If this column contains the last number of each range, add --map %q; otherwise move its numbers to the number column", g.heading+"="+partLast)
 	}

@@ -95,7 +95,7 @@ func (r *rowReader) expectedNumber(text string, err error) string {
 	case errors.Is(err, phonecell.ErrCountry):
 		return fmt.Sprintf("a country such as GB, 44 or United Kingdom; to ignore the country column, add --map %q", r.nameOf(partCountry)+"=")
 	case errors.Is(err, phonecell.ErrAreaTwice):
-		return "the area code only once. The number may already include it; write the full number with + and its country code"
+		return "the area code only once. The number may already include the area code, so write the full number with + and its country code"
 	case errors.Is(err, phonecell.ErrSize):
 		return "a range size that is a positive whole number and agrees with the end of the range"
 	case errors.Is(err, phonecell.ErrSuffix):
@@ -128,7 +128,7 @@ func (r *rowReader) checkTrunkPrefix(line int, span e164.Span, exact bool) e164.
 		return span
 	}
 	r.warn("trunk prefix", line, func() string {
-		return fmt.Sprintf("%s has a trunk prefix after its country code and is read as %s", span.First, first)
+		return fmt.Sprintf("%s has a national dialing prefix after its country code and is read as %s", span.First, first)
 	})
 	return e164.Span{First: first, Last: first + span.Last - span.First}
 }
@@ -161,7 +161,7 @@ func (r *rowReader) checkNational(line int, p phonecell.Parts, span e164.Span) e
 	}
 	if span.First == span.Last && shortRange.MatchString(p.Number) {
 		r.warn("short range", line, func() string {
-			return fmt.Sprintf("%s is read as the single number %s; if it is a range, write both ends in full", quoted(p.Number), span)
+			return fmt.Sprintf("%s is read as the single number %s; if it is a range, write the first and last numbers in full", quoted(p.Number), span)
 		})
 	}
 	digits := phonecell.Digits(p.Number)

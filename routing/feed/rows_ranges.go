@@ -32,7 +32,8 @@ func (r *rowReader) count(line int, span e164.Span) {
 	case limit > 0 && r.total > limit:
 		r.stop = &sheet.Error{Line: line, Found: fmt.Sprintf("too many numbers: %d up to this line", r.total), Expected: fmt.Sprintf("at most %d; split the file", limit)}
 	case r.fromRanges > maxFromRanges:
-		r.stop = &sheet.Error{Line: line, Found: fmt.Sprintf("too many numbers: %d in ranges up to this line", r.fromRanges), Expected: fmt.Sprintf("at most %d in the ranges of one file; split the file", maxFromRanges)}
+		r.stop = &sheet.Error{Line: line, Found: fmt.Sprintf("too many numbers: %d in ranges up to this line", r.fromRanges),
+			Expected: fmt.Sprintf("at most %d numbers in ranges per file; split the file", maxFromRanges)}
 	}
 }
 

@@ -121,10 +121,10 @@ func (r *rowReader) isNational(row []cell) bool {
 
 func (r *rowReader) noteMarkedRows(t *sheet.Table) {
 	if t.Hidden > 0 {
-		r.note("%s: warning: hidden rows were not skipped (affected rows: %d)", r.file, t.Hidden)
+		r.note("%s: warning: hidden rows were read like any other row (affected rows: %d)", r.file, t.Hidden)
 	}
 	if len(t.Struck) > 0 {
-		r.note("%s:%d: warning: rows with strikethrough were not skipped (affected rows: %d)", r.file, t.Struck[0], len(t.Struck))
+		r.note("%s:%d: warning: rows with strikethrough text were read like any other row (affected rows: %d)", r.file, t.Struck[0], len(t.Struck))
 	}
 }
 
@@ -198,7 +198,7 @@ func (r *rowReader) headless(t *sheet.Table) error {
 			default:
 				if !left && strings.TrimSpace(text) != "" {
 					left = true
-					r.note("%s:%d: ignored because its column has no heading: %s", r.file, line, quoted(text))
+					r.note("%s:%d: a value was ignored because its column has no heading: %s", r.file, line, quoted(text))
 				}
 				r.outside("the text next to the numbers", line, text)
 				continue

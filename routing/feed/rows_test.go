@@ -98,7 +98,7 @@ func TestWorkbooks(t *testing.T) {
 	})
 	file, err := new(RowReader).Read(bytes.NewReader(book), "ports.xlsx")
 	want := "4 +12025550110 routing_authority legacy customer_assignment 00042\n6 +12025550111 routing_authority legacy customer_assignment \n"
-	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: hidden rows were not skipped (affected rows: 1)") {
+	if got := said(file.Rows); err != nil || got != want || !slices.Contains(file.Notes, "ports.xlsx: warning: hidden rows were read like any other row (affected rows: 1)") {
 		t.Errorf("%v %q\n%s", err, file.Notes, got)
 	}
 	two := workbook(t, func(f *excelize.File) {
@@ -142,7 +142,7 @@ func TestWhatAFileDoesNotSay(t *testing.T) {
 		t.Errorf("%v %q", err, file.Notes)
 	}
 	for text, want := range map[string]string{
-		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected losing_provider, current_serving_provider, underlying_carrier or original_assignee; add --map`,
+		"public_number,routing_authority,Carrier\n":                                                              `found column "Carrier", expected a more specific heading (losing_provider, `,
 		"public_number,routing_authority,DID\n":                                                                  `found columns "public_number" and "DID", which both mean public_number`,
 		"public_number,routing_authority,overide\n":                                                              `found column "overide", expected override; add --map`,
 		"public_number,routing_authority,losing_provider\n+33123456789,none,T\xe9":                               `losing_provider: found "T\xe9", which is not UTF-8, expected UTF-8; if the text should read "Té", add --encoding windows-1252`,

@@ -243,7 +243,7 @@ func (s *scan) sort(names []string) []found {
 	for _, key := range names {
 		n, p, ok := s.feed.keys.number(key)
 		if !ok {
-			s.feed.fault(&s.feed.counts.garbage, &KeyError{key, "the key name is not a number in this partition"})
+			s.feed.fault(&s.feed.counts.garbage, &KeyError{key, "the key name does not match a phone number in this partition"})
 			continue
 		}
 		if _, ok := s.wanted[p]; ok {

@@ -48,7 +48,7 @@ func TestMasterThatWasSucceededIsNotBelieved(t *testing.T) {
 	cut(t, atB)
 	var succeeded *SucceededError
 	eventually(t, "it says what is wrong", func() bool { return errors.As(f.Stats().Away, &succeeded) })
-	if text := f.Stats().Away.Error(); !strings.Contains(text, "it has been replaced") {
+	if text := f.Stats().Away.Error(); !strings.Contains(text, "another server has taken over") {
 		t.Error(text)
 	}
 	stray := legacy(nth(500)) // someone else was cut off with it, and writes

@@ -13,7 +13,7 @@ const (
 )
 
 var troubleSays = [troubleKinds]string{
-	troubleEmptied: "Redis was flushed, replaced or rolled back; keeping newer records in memory",
+	troubleEmptied: "Redis was flushed, replaced or rolled back; keeping this edge's newer records in memory",
 	troubleGap:     "change streams have gaps; reloading the affected partitions",
 	troubleDiffers: "number table differs from Redis at the same sequence number; reloading the affected partitions",
 }

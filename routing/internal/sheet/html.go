@@ -45,7 +45,7 @@ func (f *Finder) html(in io.Reader) (*Table, error) {
 	case len(d.open) > 0:
 		return nil, unfit("a truncated HTML table", "the complete file; download it again")
 	case !d.found:
-		return nil, unfit("a web page or XML without an HTML table of numbers", saveAs+"; this may be the portal's login page, if your session expired")
+		return nil, unfit("a web page or XML without an HTML table of numbers", saveAs+"; if your portal session expired, you may have downloaded the login page instead")
 	}
 	return f.choose(d.tables)
 }

@@ -70,7 +70,7 @@ func open(r io.Reader, named string, unpacked bool) (*bufio.Reader, Form, error)
 		return in, HTML, nil
 	}
 	if commentedJSON.Match(some) {
-		return nil, Text, unfit("a comment or a code fence before JSON", "only the JSON; delete the lines around it")
+		return nil, Text, unfit("a comment or a Markdown code fence before the JSON", "only the JSON; delete the lines around it")
 	}
 	if oldEnds(some) {
 		in = bufio.NewReaderSize(&lineEnds{r: in}, sample)
