@@ -61,7 +61,7 @@ func TestDesk(t *testing.T) {
 	}
 	ctl("viv", 0, "answer        404", "explain", "+12025559999", "--trunk", "qa")
 	ctl("viv", 0, "because=number_unknown", "explain", "+12025559999", "--at", "+48h") // how old the table is then, nobody knows
-	ctl("viv", 1, `unknown trunk "qb"; this edge has qa`, "explain", legacyNumber, "--trunk", "qb")
+	ctl("viv", 1, `unknown trunk "qb"; the trunks on this edge are: qa`, "explain", legacyNumber, "--trunk", "qb")
 	ctl("viv", 0, "is normalized to "+legacyNumber, "explain", strings.TrimPrefix(legacyNumber, "+1"), "--trunk", "qa")
 
 	// An edit goes to Redis, comes back by the stream, and moves the next call.

@@ -181,12 +181,12 @@ func (s *stage) cancel(number, after string, atMost time.Duration) {
 func numbersGoneWrong(add adder) {
 	call := func(number string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", number) } }
 	add("a number that is not in the table", call("+12025599999"), "the number has no record (the number table is up to date)", of("+12025599999")...)
-	add("a number that nobody carries", call(numberOf("nobody")), "the number's routing_authority is none", of(numberOf("nobody"))...)
+	add("a number that nobody carries", call(numberOf("nobody")), "the number is not assigned to legacy or SpeakOps", of(numberOf("nobody"))...)
 	add("a number that is blocked", func(s *stage) {
 		time.Sleep(4 * time.Second) // every edge must know of it first
 		s.call("127.0.0.1", numberOf("blocked"))
 	}, "an override blocks the number", of(numberOf("blocked"))...)
-	add("a record with a route of the other side", call(numberOf("wrong_route")), "the number record specifies a legacy route for SpeakOps calls, or the reverse", of(numberOf("wrong_route"))...)
+	add("a record with a route of the other side", call(numberOf("wrong_route")), "the number record specifies a legacy route for SpeakOps calls, or a SpeakOps route for legacy calls", of(numberOf("wrong_route"))...)
 	add("an emergency number", call("911"), "an emergency number was dialed", "calls", "--because", "emergency_number")
 	for i, dialled := range []string{"alice", "12", "*98", "+", "++12025550143", "12025550143x", "+1202555014312345678"} {
 		from := fmt.Sprintf("127.0.1.%d", i+1)
@@ -218,7 +218,7 @@ func atTheDoor(add adder) {
 		time.Sleep(200 * time.Millisecond)
 	}, "too many calls to this number", "calls", "--number", numberOf("crowded"), "--because", "number_limit")
 	for _, c := range []struct{ what, line, more, from string }{
-		{"a route that this edge did not give out", "did not issue; if the sender uses an outbound proxy, set it to this edge's address only: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
+		{"a route that this edge did not give out", "did not issue; if the sender has an outbound proxy setting, it must contain only this edge's address: <sip:192.0.2.77;lr>", "Route: <sip:192.0.2.77;lr>\r\n", "127.0.3.2"},
 		{"an extension that no proxy here knows", "Bad Extension: teleport", "Proxy-Require: teleport\r\n", "127.0.3.3"},
 		{"no breadth is left", "Max-Breadth", "Max-Breadth: 0\r\n", "127.0.3.4"},
 	} {
@@ -252,7 +252,7 @@ func atTheDoor(add adder) {
 		again := lab.Serial()
 		p.Send(p.Request("INVITE", numberOf("half"), again, "Proxy-Authorization: "+c.String()+"\r\n"))
 		p.Final(again, patience)
-	}, "the trunk's username or password is wrong", all...)
+	}, "the trunk sent a wrong username or password", all...)
 	add("somebody who is no trunk", func(s *stage) {
 		p := s.caller("127.128.0.1")
 		p.Send(p.Request("INVITE", numberOf("half"), lab.Serial(), ""))
@@ -299,7 +299,7 @@ func insideDialogs(add adder) {
 	for i, method := range []string{"BYE", "INFO", "UPDATE", "REFER", "INVITE"} {
 		from := fmt.Sprintf("127.0.5.%d", i+1)
 		text := strings.NewReplacer("INVITE", method, "To: <sip:b@127.0.0.1>", "To: <sip:b@127.0.0.1>;tag=2", "{number}", numberOf("half")).Replace(plainInvite)
-		add(method+" in a dialog that is not ours", func(s *stage) { s.raw(from, text) }, "no Route header has a token from this edge", "calls", "--state", "refused", "--code", "481")
+		add(method+" in a dialog that is not ours", func(s *stage) { s.raw(from, text) }, "the request has no Route header with a token from this edge", "calls", "--state", "refused", "--code", "481")
 	}
 	add("BYE with a token that is sealed with another key", func(s *stage) {
 		token := strings.Repeat("A1b2C3d4", 12)

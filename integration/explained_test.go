@@ -328,7 +328,7 @@ func (s *stage) withAStaleTable(t *testing.T, table *strings.Builder) {
 		return s.e.Metric("sipedge_table_age_seconds") > 9
 	})
 	s.call("127.0.0.1", "+12025580003")
-	s.tells(t, failure{what: "a number that is not in the table, and Redis is away for longer than numbers.max_staleness", ask: of("+12025580003"), line: "the number table is stale"}, table)
+	s.tells(t, failure{what: "a number that is not in the table, and Redis is away for longer than numbers.max_staleness", ask: of("+12025580003"), line: "whose number table is out of date"}, table)
 	s.tells(t, failure{what: "the same, asked of the edge", ask: []string{"status"}, line: "the number table has not been synced with Redis for"}, table)
 	s.tells(t, failure{what: "the same, asked of the decision", ask: []string{"explain", "+12025580003"}, line: "because=table_stale"}, table)
 }

@@ -92,7 +92,7 @@ func TestRedisAwayMidRun(t *testing.T) {
 }
 
 // outOfSync matches the log messages of an edge whose number table differs from Redis.
-var outOfSync = regexp.MustCompile(`number table differs from Redis|partition digest does not match|edges may have different versions`)
+var outOfSync = regexp.MustCompile(`number table differs from Redis|partition checksum does not match|edges may have different versions`)
 
 // The same program with redis.mode cluster: numbers are spread over three masters,
 // loaded from all of them, and followed when they change.

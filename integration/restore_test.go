@@ -204,7 +204,7 @@ func TestEverythingIsLostButABackup(t *testing.T) {
 	out, decided := p.restore(file, 1)
 	for i := range 3 { // its cutover has settled, so only the record can say it
 		n := eveningNumber(3, i)
-		if !strings.Contains(out, n+" is routed to legacy, but the backup has speakops") {
+		if !strings.Contains(out, n+" is routed to legacy, but the backup routes it to speakops") {
 			t.Errorf("%s is not named: %s", n, out)
 		}
 		for edge := range p.edges {

@@ -55,7 +55,7 @@ func drawFleet(p *paper, all []admin.FleetEdge, now time.Time) {
 		}
 		rows = append(rows, []any{e.Edge, standing(&e), seen(e.Heartbeat, now), seconds(e.ClockError), seconds(e.TableAge), revision, acknowledged(&e), e.Dialogs, perSecond(&e)})
 	}
-	p.table([]string{"EDGE", "STATE", "LAST SEEN", "CLOCK ERROR", "TABLE AGE", "REVISION", "PENDING", "DIALOGS", "CPS (LEGACY/SPEAKOPS/REFUSED)"}, rows)
+	p.table([]string{"EDGE", "STATE", "LAST SEEN", "CLOCK UNCERTAINTY", "TABLE AGE", "REVISION", "PENDING", "DIALOGS", "CPS (LEGACY/SPEAKOPS/REFUSED)"}, rows)
 }
 
 func standing(e *admin.FleetEdge) cell {

@@ -87,7 +87,7 @@ func drawEdges(p *paper, all []oneEdge) {
 		}
 		rows = append(rows, []any{s.Edge, darkened(stateOf(one.Ready, s.Draining, one.degraded), s.Calls), s.Dialogs, s.Numbers, seconds(s.TableAge), seconds(s.ClockError), one.URL})
 	}
-	p.table([]string{"EDGE", "STATE", "DIALOGS", "NUMBERS", "TABLE AGE", "CLOCK ERROR", "URL"}, rows)
+	p.table([]string{"EDGE", "STATE", "DIALOGS", "NUMBERS", "TABLE AGE", "CLOCK UNCERTAINTY", "URL"}, rows)
 	for _, one := range all {
 		if one.Error != "" {
 			p.line("%s", p.in(bad, one.Name+": "+one.Error))

@@ -13,7 +13,7 @@ func TestNumbersImportOfAPortalsExport(t *testing.T) {
 	redis := []string{"--redis", miniredis.RunT(t).Addr()}
 	path := file(t, "portal.csv", "Report of 2026-12-19;;\n\nPhone Number;Carrier;Status\n(202) 555-0110;AT&T ;active\n202-555-0111 - 202-555-0112;AT&T;active\n")
 	_, errs, code := numbers(t, with(redis, "import", path)...)
-	if code != exitConfig || !strings.Contains(errs, `found column "Carrier", expected losing_provider, current_serving_provider`) || !strings.Contains(errs, "--set routing_authority=legacy") {
+	if code != exitConfig || !strings.Contains(errs, `found column "Carrier", expected a more specific heading (losing_provider, current_serving_provider`) || !strings.Contains(errs, "--set routing_authority=legacy") {
 		t.Fatalf("%d %s", code, errs)
 	}
 	flags := []string{"import", path, "--country", "US", "--set", "routing_authority=legacy", "--map", "Carrier=losing_provider"}

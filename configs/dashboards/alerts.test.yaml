@@ -122,7 +122,7 @@ tests:
           - exp_labels: { severity: warn, instance: e1 }
             exp_annotations:
               summary: "e1 is holding 200 calls because of clock uncertainty"
-              action: "Calls are held until the edge can determine whether they arrived before or after a flip. Run cutoverctl status to see the clock error."
+              action: "Calls are held until the edge can determine whether they arrived before or after a flip. Run cutoverctl status to see the clock uncertainty."
       - { eval_time: 4m, alertname: SipedgeTrunkLimited, exp_alerts: [] }
       - eval_time: 12m
         alertname: SipedgeTrunkLimited

@@ -61,7 +61,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.instance }} is holding {{ $value }} calls because of clock uncertainty"
-          action: "Calls are held until the edge can determine whether they arrived before or after a flip. Run cutoverctl status to see the clock error."
+          action: "Calls are held until the edge can determine whether they arrived before or after a flip. Run cutoverctl status to see the clock uncertainty."
       - alert: SipedgeGatewayDark
         expr: sipedge_gateway_up == 0
         for: 2m

@@ -299,13 +299,13 @@ func (d *driver) inspectRevision(ctx context.Context, w cutover.Inspect) cutover
 func (d *driver) unfit(f cutover.Fleet) string {
 	c := d.opts.Clock.Status()
 	if c.Error > d.opts.MaxError {
-		return fmt.Sprintf("the edge's clock error of %v exceeds clock.max_error (%v). Check the latency to Redis and the Redis host's clock. "+
+		return fmt.Sprintf("the edge's clock uncertainty of %v exceeds clock.max_error (%v). Check the latency to Redis and the Redis host's clock. "+
 			"If that clock jumped, the clock uncertainty stays high until every edge has read the new time or has been removed from the fleet",
 			c.Error.Round(time.Microsecond), d.opts.MaxError)
 	}
 	trip, fsync := d.pace.slowest(), d.storage.fsync.slowest()
 	if need := 2*c.Error + busy + trip + fsync; need > f.Guard {
-		return fmt.Sprintf("the edge needs a guard time of %v (2 x clock error %v + poll %v + round trip %v + fsync %v), but the fleet's guard time is %v",
+		return fmt.Sprintf("the edge needs a guard time of %v (2 x clock uncertainty %v + poll %v + round trip %v + fsync %v), but the fleet's guard time is %v",
 			need.Round(time.Microsecond), c.Error.Round(time.Microsecond), busy, trip.Round(time.Microsecond), fsync.Round(time.Microsecond), f.Guard)
 	}
 	return ""

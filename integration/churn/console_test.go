@@ -41,6 +41,6 @@ func TestConsoleSwitchesWithoutRedis(t *testing.T) {
 	visit(http.MethodPost, "emergency", form, "edge-2 applied the change", "edge-3 is unreachable", "Calls to c-1 go to the legacy side", `name="numbers" value="&#43;12025550001"`)
 	s.untilCalls(1, "legacy-a", a, b)
 	visit(http.MethodGet, "edges", nil, "Emergency switch:")
-	visit(http.MethodPost, "emergency", url.Values{"numbers": {number(1)}, "end": {"true"}, "reason": {"fixed"}}, "Switch ended for 1 number")
+	visit(http.MethodPost, "emergency", url.Values{"numbers": {number(1)}, "end": {"true"}, "reason": {"fixed"}}, "Emergency routing ended for 1 number")
 	s.untilCalls(1, "speakops-a", a, b)
 }

@@ -117,6 +117,6 @@ func everyPage(t *testing.T, d *demo) {
 	judge("numbers-emergency", "/console/numbers")
 	b.press("Review it")
 	b.fill("[name=end] ~ label [name=reason]", "fixed")
-	b.press("End switch")
-	b.shows("Switch ended for 10 numbers")
+	b.press("End emergency routing")
+	b.shows("Emergency routing ended for 10 numbers")
 }

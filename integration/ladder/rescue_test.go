@@ -134,8 +134,8 @@ func TestNoRescue(t *testing.T) {
 // A gateway without an address was not asked, and one on the other side cannot be.
 func TestRescueWantsAddresses(t *testing.T) {
 	for name, edit := range map[string][]string{
-		"some gateways on the original route could not be tried":                       {"sip:198.51.100.2:5060", "sip:l2.example.com:5060"},
-		"the route has no gateway with a resolved address, or all test lines are busy": {"sip:203.0.113.1:5060", "sip:s1.example.com:5060", "sip:203.0.113.2:5060", "sip:s2.example.com:5060"},
+		"some gateways on the original route could not be tried":                                {"sip:198.51.100.2:5060", "sip:l2.example.com:5060"},
+		"the failover route has no gateway with a resolved address, or all test lines are busy": {"sip:203.0.113.1:5060", "sip:s1.example.com:5060", "sip:203.0.113.2:5060", "sip:s2.example.com:5060"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			Run(t, func(h *H) {

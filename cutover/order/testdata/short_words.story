@@ -36,4 +36,4 @@ order number_type="local"
 order numbers=["+12025550100"]
 order porting_state="cancelled"
 advanced {"to":"submitted"} ->
-	refused: cannot advance order o-1: porting_state cancelled -> submitted: this port has ended; a new port starts in draft
+	refused: cannot advance order o-1: porting_state cancelled -> submitted: this port has ended; a new port must start in the draft state
