@@ -169,7 +169,7 @@ func TestNumbersDiffAndReconcile(t *testing.T) {
 	}
 	out, errs, code = numbers(t, with(redis, "reconcile", "--dry-run", "--delete", path)...)
 	if code != exitFailed || !strings.HasPrefix(out, want) || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused; dry run") ||
-		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be changed directly to legacy; to move a number to the other side, use `cutoverctl flip`") {
+		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be changed directly to legacy; to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	if again, _, _ := numbers(t, with(redis, "diff", path)...); again != want {
@@ -206,7 +206,7 @@ func TestNumbersGetSetDelete(t *testing.T) {
 		{[]string{"set", "+12025550144", "legacy_route=x", "--revision", revision[1]}, exitOK, "+12025550144: updated"},
 		{[]string{"set", "+12025550144", "legacy_route=y", "--revision", revision[1]}, exitFailed, "conflict: expected revision " + revision[1]},
 		{[]string{"set", "+12025550144", "legacy_route=x"}, exitOK, "+12025550144: unchanged"},
-		{[]string{"set", "+12025550144", "routing_authority=legacy"}, exitFailed, "`cutoverctl flip`"},
+		{[]string{"set", "+12025550144", "routing_authority=legacy"}, exitFailed, "`cutoverctl switch"},
 		{[]string{"set", "+12025550144", "override="}, exitOK, "updated"},
 		{[]string{"set", "+12025550144", "porting_state=draft"}, exitFailed, "porting_state cannot change from"},
 		{[]string{"set", "+12025550144", "colour=red"}, exitConfig, `found field "colour", expected one of public_number`},

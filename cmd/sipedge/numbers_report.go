@@ -29,7 +29,7 @@ func refusedIn(all []feed.Refusal) []*feed.RowError {
 		var conflict *feed.ConflictError
 		switch {
 		case errors.As(all[i].Err, &authority):
-			e.Column, e.Found, e.Expected = "routing_authority", authority.Asked, authority.Has+" (the current value); to move a number to the other side, use `cutoverctl switch NUMBER --to speakops|legacy --reason TEXT`"
+			e.Column, e.Found, e.Expected = "routing_authority", authority.Asked, authority.Has+" (the current value); to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`"
 		case errors.As(all[i].Err, &transition):
 			e.Column, e.Found, e.Expected = "porting_state", transition.To, "a valid next state after "+transition.From+": "+transition.Reason
 		case errors.As(all[i].Err, &conflict):

@@ -50,7 +50,7 @@ type AuthorityError struct {
 }
 
 func (e *AuthorityError) Error() string {
-	return fmt.Sprintf("%s: routing_authority is %s and cannot be changed directly to %s; to move a number to the other side, use `cutoverctl flip`",
+	return fmt.Sprintf("%s: routing_authority is %s and cannot be changed directly to %s; to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`",
 		e.Number, show(e.Has), show(e.Asked))
 }
 
