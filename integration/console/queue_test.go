@@ -136,7 +136,8 @@ func (k *desk) exceptionsComeFirst() {
 	b.fill("[name=reason]", "pending order at the losing carrier")
 	b.press("Record jeopardy")
 	b.shots("order-jeopardy")
-	for name, path := range map[string]string{"today-forty": "/console/", "orders-forty": "/console/orders?view=all"} {
+	for _, page := range [][2]string{{"today-forty", "/console/"}, {"orders-forty", "/console/orders?view=all"}} { // the next steps use the last one
+		name, path := page[0], page[1]
 		b.goTo(path)
 		b.until("the exceptions lead "+path, `[...document.querySelectorAll(".work tbody .tag")].slice(0, 2).map((tag) => tag.textContent + " " + tag.className).join() === "Jeopardy tag bad,Rejected tag bad"`)
 		b.judge(name)
