@@ -58,7 +58,7 @@ func as(l *lab.Lab, user string) []string {
 // right is told which.
 func TestLeastPrivilege(t *testing.T) {
 	t.Parallel()
-	l := lab.New(t, asEdge, lab.Edit{Old: "admin:\n", New: "records: { redis_stream: true }\n\nadmin:\n"})
+	l := lab.New(t, asEdge, patientLegacy, lab.Edit{Old: "admin:\n", New: "records: { redis_stream: true }\n\nadmin:\n"})
 	shownUsers(t, l)
 	rdb := l.Redis.Client()
 	defer rdb.Close()
@@ -129,7 +129,7 @@ func TestLeastPrivilege(t *testing.T) {
 // streams, in keys of their own; numbers stay out of its reach there too.
 func TestEdgeUserSharesLimitsAndSendsRecords(t *testing.T) {
 	t.Parallel()
-	l := lab.New(t, lab.Edit{Old: "    session_timer: transparent", New: "    session_timer: transparent\n    limits: { concurrent: 30 }"},
+	l := lab.New(t, patientLegacy, lab.Edit{Old: "    session_timer: transparent", New: "    session_timer: transparent\n    limits: { concurrent: 30 }"},
 		lab.Edit{Old: "limits:\n", New: "records: { redis_stream: true }\nlimits:\n  shared: true\n"})
 	l.Import()
 	shownUsers(t, l)
@@ -191,7 +191,7 @@ func TestMissingRightIsNamed(t *testing.T) {
 // edge may read records and not list them.
 func TestNumbersAreLookedUpDuringTheFirstLoad(t *testing.T) {
 	t.Parallel()
-	l := lab.New(t)
+	l := lab.New(t, patientLegacy)
 	l.Import()
 	l.Edit(asEdge.Old, asEdge.New)
 	shownUsers(t, l)

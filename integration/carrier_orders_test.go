@@ -88,6 +88,10 @@ limits:
 	says("foc-date-confirmed")
 	ring(asks, time.Now())
 	follows(0, "the date", func(o admin.Order) bool { return o.Due != nil && o.PortingState == "foc_confirmed" })
+	lab.Until(t, patience, "the cutover to be planned", func() bool { // it is written after the order
+		_, code := p.labs[0].CutoverctlAs(viv, "cutovers", "o-1007")
+		return code == 0
+	})
 	p.acknowledge("o-1007")
 	p.does(anna, 2, 0, "rehearse", "o-1007")
 	p.does(bo, 1, 0, "approve", "o-1007", "--yes")

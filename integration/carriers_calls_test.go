@@ -79,8 +79,18 @@ var callHabits = []callHabit{
 		}
 		defer listen.Close()
 		k.contact = "sip:peer@" + listen.Addr().String() + ";transport=tcp"
+		dialer := net.Dialer{Timeout: patience, LocalAddr: &net.TCPAddr{IP: net.ParseIP(k.b.from[k.carrier])}}
+		quiet, err := dialer.Dial("tcp", fmt.Sprintf("127.0.0.1:%d", k.b.l.Port("5060")))
+		if err != nil {
+			k.t.Fatal(err)
+		}
+		k.up = lab.NewPeer(k.t, quiet)
 		k.talk()
-		k.up.Close()
+		// An edge that has not yet seen the close would write the BYE to the old connection.
+		if err := quiet.(*net.TCPConn).CloseWrite(); err != nil {
+			k.t.Fatal(err)
+		}
+		lab.Until(k.t, patience, "the edge to close its side", k.up.Closed)
 		next := make(chan net.Conn, 1)
 		go func() {
 			if c, err := listen.Accept(); err == nil {

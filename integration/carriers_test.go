@@ -53,7 +53,7 @@ func newCarriers(t *testing.T, gateway func(request string) string) (*carriers, 
 	dir := t.TempDir()
 	cert, key := b.ca.issue(t, dir, "edge.example.com")
 	writePEM(t, dir+"/ca.crt", "CERTIFICATE", b.ca.der)
-	b.l = lab.New(t, lab.Edit{Old: `[ "127.0.0.0/8" ]`, New: `[ "127.0.0.1" ]`}, lab.Edit{Old: "\ntrunks:\n", New: "\ntrunks:\n" + trunks.String() + provenTrunks}, lab.Edit{Old: "    - { name: tcp,",
+	b.l = lab.New(t, patientLegacy, lab.Edit{Old: `[ "127.0.0.0/8" ]`, New: `[ "127.0.0.1" ]`}, lab.Edit{Old: "\ntrunks:\n", New: "\ntrunks:\n" + trunks.String() + provenTrunks}, lab.Edit{Old: "    - { name: tcp,",
 		New: fmt.Sprintf("    - { name: tls, transport: tls, address: \"127.0.0.1:%d\", cert: %q, key: \"file:%s\", client_ca: %q }\n    - { name: tcp,", b.secure, cert, key, dir+"/ca.crt")})
 	var gateways []*lab.Peer
 	for _, id := range []string{"legacy-a", "legacy-b", "speakops-a", "speakops-b"} {

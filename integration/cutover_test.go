@@ -239,6 +239,15 @@ func (p *party) everywhere(what, authority string) {
 	}
 }
 
+// longTimers replaces the short timers of the route whose last gateway has this port, so that a
+// gateway or a test that stalls for a few seconds does not lose a call.
+func longTimers(port string) lab.Edit {
+	last := port + "\", priority: 2 }\n"
+	return lab.Edit{Old: last + "    no_answer: 1s\n    progress: 2s\n    ring_timeout: 3s\n", New: last + "    no_answer: 7s\n    progress: 7s\n"}
+}
+
+var patientLegacy, patientSpeakOps = longTimers("5071"), longTimers("5081")
+
 // mayRescue lets the calls of both routes go to the other side.
 var mayRescue = []lab.Edit{
 	{Old: "    authority: legacy\n", New: "    authority: legacy\n    rescue: { cps: 5 }\n"},
@@ -262,10 +271,10 @@ func (p *party) rescued(edge int, own, fails, other string) {
 // other side, which the auditor finds founded.
 func TestACutoverByTwoPeople(t *testing.T) {
 	t.Parallel()
-	p := openParty(t, 10, mayRescue...)
+	p := openParty(t, 10, append([]lab.Edit{patientLegacy, patientSpeakOps}, mayRescue...)...)
 	p.armed(later())
-	p.rescued(1, "legacy", "uas_gone", "speakops-a")
 	p.awaitCutover(1, "armed with one step", func(c *admin.Cutover) bool { return c.Phase == "armed" && len(c.Steps) == 1 })
+	p.rescued(1, "legacy", "uas_gone", "speakops-a")
 	at := p.soon()
 	p.edges[1].Signal(syscall.SIGTERM)
 	if _, ended := p.edges[1].Wait(patience); !ended {
@@ -395,6 +404,13 @@ func TestAnExceptionDisarms(t *testing.T) {
 	})
 	p.does(anna, 0, 5, "arm", "c-7", "--yes")
 	p.does(anna, 1, 0, "orders", "tell", "o-1007", `{"event":"exception_cleared","kind":"jeopardy","side":"losing","reason":"in time after all"}`)
+	cleared := answer[admin.Order](p, viv, 1, "orders", "show", "o-1007").PortingState
+	for edge := range p.edges { // lint fails until the records have followed the order
+		lab.Until(t, patience, "the records to leave jeopardy", func() bool {
+			records := answer[admin.NumberPage](p, viv, edge, "numbers", "list").Numbers
+			return !slices.ContainsFunc(records, func(n admin.NumberRecord) bool { return n.PortingState != cleared })
+		})
+	}
 
 	// The same again, by hand: another plan, other approvals.
 	text, err := os.ReadFile(p.plan(at))

@@ -45,7 +45,7 @@ func (p *party) revision() uint64 {
 func TestFortyPorts(t *testing.T) {
 	t.Parallel()
 	const ports = 40
-	p := openParty(t, 1, acceptNoReplica)
+	p := openParty(t, 1, acceptNoReplica, patientLegacy, patientSpeakOps)
 	l := p.labs[0]
 	sheet := "Phone Number,Account,Customer,FOC Date,LOA Date\n"
 	for i := range ports {
@@ -104,7 +104,7 @@ func TestFortyPorts(t *testing.T) {
 func TestSwitch(t *testing.T) {
 	t.Parallel()
 	const number = "+12025550003"
-	p := openParty(t, 5, lab.Edit{Old: "settle_grace: 1s }", New: "settle_grace: 1s, accepted_warnings: [ no_replica ] }"})
+	p := openParty(t, 5, patientLegacy, patientSpeakOps, lab.Edit{Old: "settle_grace: 1s }", New: "settle_grace: 1s, accepted_warnings: [ no_replica ] }"})
 	for _, side := range []string{"speakops", "legacy"} {
 		out := p.does(anna, 0, 0, "switch", "202-555-0003", "--to", side, "--reason", "a pilot")
 		command := regexp.MustCompile(`cutoverctl (approve (\S+))`).FindStringSubmatch(out)

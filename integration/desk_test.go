@@ -32,7 +32,7 @@ func admitted(l *lab.Lab, roles map[string]string) (tokens map[string]string) {
 // write: nothing here is in one process with anything else.
 func TestDesk(t *testing.T) {
 	t.Parallel()
-	l := lab.New(t)
+	l := lab.New(t, patientLegacy)
 	tokens := admitted(l, map[string]string{"viv": "viewer", "anna": "operator"})
 	l.Edit("  prefix: lab\n", "  prefix: lab\n  writer: { username: default, password: \"${SIPEDGE_LAB_KEY}\" }\n")
 	l.Import()

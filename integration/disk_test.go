@@ -14,7 +14,7 @@ import (
 func TestFullDiskStopsNoCall(t *testing.T) {
 	t.Parallel()
 	const calls = 150
-	l := lab.New(t, lab.Edit{Old: "admin:\n", New: "records: { redis_stream: true }\n\nadmin:\n"})
+	l := lab.New(t, patientLegacy, lab.Edit{Old: "admin:\n", New: "records: { redis_stream: true }\n\nadmin:\n"})
 	l.Import()
 	edge := l.ServeOnDisk("edge", 8<<20)
 	gateway := l.Gateway("legacy-a", "uas_answered", 2*calls)
