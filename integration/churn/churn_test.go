@@ -66,7 +66,10 @@ func TestDeclareOffFencesAPartitionedEdge(t *testing.T) {
 		_, code := a.lab.CutoverctlAs(token, "edges", "declare-off", c.name, "--reason", "partitioned", "--yes")
 		return code == 0
 	})
-	if code, body := c.Get("/readyz"); code != 503 || c.call(t.Context(), stable) == "legacy-a" {
+	var code int
+	var body string
+	s.until("a response from the fenced edge", func() bool { code, body = c.Get("/readyz"); return code != 0 })
+	if code != 503 || c.call(t.Context(), stable) == "legacy-a" {
 		t.Errorf("the fenced edge still takes calls: %d %s", code, body)
 	}
 	a.ctl(0, "rollback", id, "--yes")

@@ -130,6 +130,7 @@ func (p *process) start(t *testing.T) context.Context {
 	options := []chromedp.ExecAllocatorOption{
 		chromedp.ExecPath("chromium"), chromedp.Headless, chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
 		chromedp.StartTimeout(patience),
+		chromedp.Env("TZ=UTC"), // the console reads a form's times in the browser's zone
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true),
 	}
 	if os.Getuid() == 0 {
