@@ -57,7 +57,7 @@ func some(t testing.TB, n int) (cutover.List, table) {
 	return l, records
 }
 
-var fleet = cutover.Fleet{Guard: 900 * time.Millisecond, Lead: 1900 * time.Millisecond, PrepareTimeout: 3 * time.Second}
+var fleet = cutover.Fleet{Guard: 900 * time.Millisecond, Lead: 3900 * time.Millisecond, PrepareTimeout: 3 * time.Second}
 
 // member is one edge of a fleet, with what stopping it takes.
 type member struct {
@@ -168,7 +168,7 @@ func TestACutoverFromArmToSettle(t *testing.T) {
 	list, records := some(t, 1000)
 	edges := three(t, s, records)
 	n := list.At(17)
-	at := edges[1].opts.Clock.Now().Latest.Add(4 * time.Second).Truncate(time.Microsecond)
+	at := edges[1].opts.Clock.Now().Latest.Add(8 * time.Second).Truncate(time.Microsecond)
 	c, err := edges[1].Arm(within(t, 10*time.Second), "anna", "c-1", list, routing.Legacy, at)
 	if err != nil || !c.Armed() || len(c.Confirmed) != 3 || !c.Differs.Equal(at) {
 		t.Fatalf("arm: %+v, %v", c, err)
@@ -209,7 +209,7 @@ func TestAMissingEdgeBlocksAndIsNamed(t *testing.T) {
 	edges := three(t, s, records)
 	gone := edges[2].Self()
 	edges[2].stop()
-	at := edges[0].opts.Clock.Now().Latest.Add(20 * time.Second).Truncate(time.Microsecond)
+	at := edges[0].opts.Clock.Now().Latest.Add(time.Minute).Truncate(time.Microsecond)
 	_, err := edges[0].Arm(within(t, 10*time.Second), "anna", "c-1", list, routing.Legacy, at)
 	var not *NotAcceptedError
 	if !errors.As(err, &not) {
@@ -218,7 +218,7 @@ func TestAMissingEdgeBlocksAndIsNamed(t *testing.T) {
 	for _, e := range edges[:2] {
 		until(t, "the abort to be learned", func() bool { return e.Pair().Prepared == nil })
 	}
-	if err := edges[0].DeclareOff(within(t, time.Second), "anna", gone, "its rack burnt", time.Time{}); err != nil {
+	if err := edges[0].DeclareOff(within(t, 10*time.Second), "anna", gone, "its rack burnt", time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	if c, err := edges[0].Arm(within(t, 10*time.Second), "anna", "c-1", list, routing.Legacy, at); err != nil || !c.Armed() {

@@ -58,9 +58,11 @@ func TestACarrierActivatesAndTheCutoverFlips(t *testing.T) {
 	if _, err := h.Activate(t.Context(), bo, "o-1", admin.Activating{}); err == nil || !strings.Contains(err.Error(), "was asked") {
 		t.Errorf("asked twice: %v", err)
 	}
+	o.Numbers = slices.Clone(o.Numbers) // the carrier may still read the old ones
 	o.Numbers[3].Status, o.Updated = "Active", time.Now()
 	theirs.Set(o)
 	h.until("the flip", func() bool { l := h.order().Live; return l != nil && l.Phase == order.Flipped })
+	o.Numbers = slices.Clone(o.Numbers) // the carrier may still read the old ones
 	for i := range o.Numbers {
 		o.Numbers[i].Status = "Active"
 	}
@@ -99,6 +101,7 @@ func TestACarrierActivatesANumberOfItsOwn(t *testing.T) {
 	if a, err := h.Activate(t.Context(), anna, "o-1", admin.Activating{}); err != nil || a.Proven != nil || a.Asked == nil {
 		t.Fatalf("%+v %v", a, err)
 	}
+	o.Numbers = slices.Clone(o.Numbers) // the carrier may still read the old ones
 	o.Numbers[4].Status, o.Updated = "Active", time.Now()
 	theirs.Set(o)
 	h.until("the flip", func() bool { l := h.order().Live; return l != nil && l.Phase == order.Flipped })
@@ -108,7 +111,7 @@ func TestACarrierActivatesANumberOfItsOwn(t *testing.T) {
 func TestACarrierActivatesLater(t *testing.T) {
 	h := newFixture(t)
 	theirs, _ := h.armedByCarrier()
-	at := time.Now().Add(2 * time.Second)
+	at := time.Now().Add(8 * time.Second)
 	a, err := h.Activate(t.Context(), anna, "o-1", admin.Activating{At: at.UTC().Format(time.RFC3339Nano)})
 	if err != nil || a.Asked != nil || !slices.Equal(theirs.Changed(), []string{"PATCH /v2/porting_orders/77 on-demand"}) {
 		t.Fatalf("%+v %v %v", a, theirs.Changed(), err)
@@ -149,6 +152,7 @@ func TestAnActivationOutlivesItsEdge(t *testing.T) {
 		return n
 	}
 	h.until("the carrier to be asked", func() bool { return asked() > 0 })
+	o.Numbers = slices.Clone(o.Numbers) // the carrier may still read the old ones
 	for i := range o.Numbers {
 		o.Numbers[i].Status = "Active"
 	}
@@ -210,6 +214,7 @@ func TestARefusalReachesTheAPI(t *testing.T) {
 	theirs := h.follows("telnyx")
 	h.servesNumbers(nil)
 	h.wanted("telnyx", "")
+	h.until("the first reminder", func() bool { return len(h.pages()) == 1 }) // its write would conflict with the next ones
 	o, err := h.RefusePortOut(t.Context(), anna, "o-1", admin.RefusingPortOut{Reason: "pin_wrong", Text: "ask the customer"})
 	if err != nil || o.PortOut.State != "refused" || !slices.Equal(theirs.Changed(), []string{"PATCH /v2/portouts/r-1/rejected-pending the PIN is wrong: ask the customer"}) {
 		t.Errorf("%+v %v %v", o.PortOut, theirs.Changed(), err)

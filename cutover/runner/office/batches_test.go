@@ -288,8 +288,12 @@ func TestSwitchIsRefusedWithTheReason(t *testing.T) {
 func TestSwitchIsNoPortOrder(t *testing.T) {
 	t.Parallel()
 	h := newBatchFixture(t)
+	at := "22:00 America/Chicago"
+	if hour := time.Now().UTC().Hour(); hour >= 2 && hour <= 4 { // that time is about to pass
+		at = "10:00 America/Chicago"
+	}
 	plan := func(numbers string) string {
-		s, err := h.PlanSwitch(t.Context(), anna, admin.Switch{Numbers: []string{numbers}, To: "speakops", At: "22:00 America/Chicago", Reason: "a test"})
+		s, err := h.PlanSwitch(t.Context(), anna, admin.Switch{Numbers: []string{numbers}, To: "speakops", At: at, Reason: "a test"})
 		h.must(err)
 		return s.Cutover.Cutover
 	}

@@ -126,7 +126,7 @@ func (h *fixture) foldsLate() {
 // the timeline dropped.
 func TestALostFoldingIsRepeated(t *testing.T) {
 	h := newFixture(t)
-	store := h.writes(time.Second)
+	store := h.writes(time.Hour) // it must not settle before the records are lost
 	h.plans(time.Now().Add(30 * time.Minute).Truncate(time.Second))
 	h.acknowledges()
 	stop := h.goes(h.Run)
@@ -147,6 +147,7 @@ func TestALostFoldingIsRepeated(t *testing.T) {
 	stop()
 	_, err := store.Settle(t.Context(), "", h.order().Numbers[:1], routing.Legacy, "")
 	h.must(err)
+	h.Adjust(false, time.Second)
 	h.goes(h.Run)
 	h.until("settled", func() bool { return h.order().Live == nil })
 	h.held(store, routing.SpeakOps)

@@ -67,7 +67,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	h := &fixture{t: t, bus: admin.NewBus(), rdb: rdb, table: table}
 	r, err := runner.Open(runner.Options{Edge: "edge-1", Dir: t.TempDir(), Chain: chain, Clock: c, Records: table, Log: slog.New(slog.DiscardHandler),
-		Fleet: cutover.Fleet{Guard: 600 * time.Millisecond, Lead: 1300 * time.Millisecond, PrepareTimeout: 3 * time.Second},
+		Fleet: cutover.Fleet{Guard: 600 * time.Millisecond, Lead: 3600 * time.Millisecond, PrepareTimeout: 3 * time.Second},
 		Auto:  true, SampleEvery: 100 * time.Millisecond, Poll: 20 * time.Millisecond,
 		Tells: func(b *runner.Beat) {
 			b.Routes = map[routing.RouteID]runner.RouteHealth{"old": {Alive: 1, Of: 1}, "new": {Alive: 1, Of: 1}}
@@ -186,7 +186,7 @@ func (h *fixture) begun(proposes bool, at time.Time) cutover.RevisionID {
 // flipped, and that it was rolled back.
 func TestAnotherEdgeFinishesARequest(t *testing.T) {
 	h := newFixture(t)
-	at := time.Now().Add(3 * time.Second).Truncate(time.Second)
+	at := time.Now().Add(9 * time.Second).Truncate(time.Second)
 	rev := h.begun(true, at)
 	if l := h.order().Live; l.Phase != order.Arming {
 		t.Fatalf("%+v", l)

@@ -78,6 +78,7 @@ func TestARequestIsKnownAlready(t *testing.T) {
 	if _, err := h.AskPortOut(t.Context(), anna, "o-1", admin.PortOutRequest{Carrier: "telnyx", Numbers: []string{"+12025550000"}}); err != nil {
 		t.Fatal(err)
 	}
+	h.until("the first reminder", func() bool { return len(h.pages()) == 1 }) // its write would conflict with the next ones
 	old := carrier.PortOut{ID: "5a1e0f00", At: "kept", Numbers: h.order().Numbers, Received: time.Now().AddDate(0, 0, -20)}
 	one := carrier.PortOut{ID: "0ccc7b54", At: "wanted", Numbers: h.order().Numbers, Received: time.Now()}
 	for _, theirs := range []*carrier.PortOut{&old, &one, &one} {

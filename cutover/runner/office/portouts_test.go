@@ -146,6 +146,7 @@ func TestACarrierDoesNotTakeAnAnswer(t *testing.T) {
 	h, c := newFixture(t), &carrierAPI{fails: []error{&portout.NotTakenError{Carrier: "telnyx", Why: "the PIN is right"}, errors.New("503")}}
 	h.servesNumbers(c)
 	h.wanted("telnyx", "")
+	h.until("the first reminder", func() bool { return len(h.pages()) == 1 }) // its write would conflict with the next ones
 	o, err := h.RefusePortOut(t.Context(), anna, "o-1", admin.RefusingPortOut{Reason: "pin_wrong"})
 	if err != nil || o.PortOut.State != "open" || o.PortOut.Failed != "the PIN is right" || o.PortingState != "port_out_pending" {
 		t.Fatalf("%+v %+v %v", o, o.PortOut, err)
@@ -204,7 +205,11 @@ func TestARequestIsEnteredAgain(t *testing.T) {
 func TestNobodyAnswers(t *testing.T) {
 	h := newFixture(t)
 	h.servesNumbers(nil)
-	h.wanted("north", time.Now().Add(4*time.Second).UTC().Format(time.RFC3339Nano))
+	h.wanted("north", time.Now().Add(time.Hour).UTC().Format(time.RFC3339Nano))
+	for i, passed := range []time.Duration{31 * time.Minute, 54 * time.Minute, 61 * time.Minute} {
+		h.until("the next page", func() bool { return len(h.pages()) == i+1 })
+		h.skew.Store(int64(passed))
+	}
 	h.until("all pages", func() bool { return len(h.pages()) == 4 })
 	if o, err := h.Order(t.Context(), "o-1"); err != nil || o.PortOut.State != "lapsed" {
 		t.Errorf("%+v %v", o.PortOut, err)

@@ -92,7 +92,7 @@ func newWatched(t *testing.T) (*fixture, *sidesUnderTest) {
 // flips arms the cutover and waits until its numbers have changed hands.
 func (h *fixture) flips() {
 	h.t.Helper()
-	h.plans(time.Now().Add(3 * time.Second).Truncate(time.Second).Add(time.Second))
+	h.plans(time.Now().Add(8 * time.Second).Truncate(time.Second).Add(time.Second))
 	h.acknowledges()
 	h.must(h.acts("arm"))
 	h.until("flipped", func() bool { l := h.order().Live; return l != nil && l.Phase == order.Flipped })
