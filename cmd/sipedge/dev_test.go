@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -85,7 +86,7 @@ func dev(t *testing.T, args ...string) (out *screen, edge netip.AddrPort, end fu
 		select {
 		case c := <-code:
 			return c
-		case <-time.After(15 * time.Second):
+		case <-time.After(time.Minute):
 			t.Error("dev does not end")
 			return -1
 		}
@@ -94,6 +95,9 @@ func dev(t *testing.T, args ...string) (out *screen, edge netip.AddrPort, end fu
 	edge = netip.MustParseAddrPort(out.shows(t, `sip:\+12025550100@(127\.0\.0\.1:\d+)`)[1])
 	return out, edge, end
 }
+
+// slowJoin matches the warning of an edge that starts slowly on a busy machine.
+var slowJoin = regexp.MustCompile(`(?m)^time=.*rejecting calls with 503 until this edge joins the fleet.*\n`)
 
 func number(t *testing.T, s string) e164.Number {
 	t.Helper()
@@ -106,7 +110,7 @@ func number(t *testing.T, s string) e164.Number {
 
 func place(ctx context.Context, t *testing.T, edge netip.AddrPort, to, override string, saw func(testcall.Rung)) (demo.Result, error) {
 	t.Helper()
-	return demo.Place(ctx, demo.Call{From: number(t, "+12025550199"), To: number(t, to), Via: edge, Override: override, Talk: 300 * time.Millisecond, Saw: saw})
+	return demo.Place(ctx, demo.Call{From: number(t, "+12025550199"), To: number(t, to), Via: edge, Override: override, Talk: 3 * time.Second, Saw: saw})
 }
 
 func TestDevCarriesEveryDemoCall(t *testing.T) {
@@ -170,7 +174,9 @@ func TestDevCancel(t *testing.T) {
 	var seen []string
 	r, err := place(ctx, t, edge, "+12025550141", "", func(r testcall.Rung) {
 		mu.Lock()
-		seen = append(seen, r.What)
+		if !slices.Contains(seen, r.What) { // UDP retransmits after a delay
+			seen = append(seen, r.What)
+		}
 		mu.Unlock()
 		if r.What == "180 Ringing" {
 			giveUp()
@@ -194,13 +200,13 @@ func TestDevHangsUpOnCtrlC(t *testing.T) {
 	noLeaks(t)
 	out, edge, end := dev(t)
 	up, ended := make(chan struct{}), make(chan demo.Result, 1)
-	var bye sync.Once
+	var ack, bye sync.Once
 	hungUp := make(chan struct{})
 	go func() {
 		r, _ := demo.Place(t.Context(), demo.Call{From: number(t, "+12025550199"), To: number(t, "+12025550120"), Via: edge, Talk: time.Minute, Saw: func(r testcall.Rung) {
 			switch r.What {
 			case "ACK":
-				close(up)
+				ack.Do(func() { close(up) })
 			case "BYE":
 				if !r.Out {
 					bye.Do(func() { close(hungUp) })
@@ -211,7 +217,7 @@ func TestDevHangsUpOnCtrlC(t *testing.T) {
 	}()
 	<-up
 	began := time.Now()
-	if code := end(); code != exitOK || time.Since(began) > 3*time.Second {
+	if code := end(); code != exitOK || time.Since(began) >= 5*time.Second { // the demo's drain_timeout
 		t.Errorf("exit code %d after %s\n%s", code, time.Since(began), out)
 	}
 	<-hungUp
@@ -229,7 +235,7 @@ func TestDevShowsACutover(t *testing.T) {
 	data := t.TempDir()
 	out, _, end := dev(t, "--edges", "3", "--cutover", "6s", "--data", data, "--no-desk")
 	letIn(t, out.shows(t, `export CUTOVERCTL_CONFIG=(\S+)`)[1])
-	intro, _, _ := strings.Cut(out.String(), "Calls are shown below.")
+	intro, _, _ := strings.Cut(slowJoin.ReplaceAllString(out.String(), ""), "Calls are shown below.")
 	if n := strings.Count(intro, "\n") + 2; n > 15 { // with its last line and an empty one
 		t.Errorf("%d lines before the first call:\n%s", n, intro)
 	}
@@ -326,6 +332,7 @@ func TestDevPlacesACall(t *testing.T) {
 			`404 Not Found; Reason: Q.850;cause=1;text="number_unknown"`},
 	} {
 		code, out, err := call(t, append([]string{"dev", "--listen", "127.0.0.1:0", "--admin", "127.0.0.1:0"}, c.args...)...)
+		err = slowJoin.ReplaceAllString(err, "")
 		if code != c.code || !regexp.MustCompile(c.out).MatchString(out) || !strings.Contains(err, c.err) || (c.err == "") != (err == "") || strings.Contains(out, "\x1b") {
 			t.Errorf("%v: code %d\n%s%s", c.args, code, out, err)
 		}

@@ -473,8 +473,12 @@ func TestConnectionsAreCapped(t *testing.T) {
 		open = append(open, c)
 	}
 	closed := 0
-	for _, c := range open {
-		c.SetReadDeadline(time.Now().Add(200 * time.Millisecond))
+	for i := len(open) - 1; i >= 0; i-- {
+		c, wait := open[i], 200*time.Millisecond
+		if i >= 3 { // over the cap, so the read ends as soon as the server accepts it
+			wait = headerTimeout - time.Second
+		}
+		c.SetReadDeadline(time.Now().Add(wait))
 		var timeout net.Error
 		if _, err := c.Read(make([]byte, 1)); !errors.As(err, &timeout) || !timeout.Timeout() {
 			closed++

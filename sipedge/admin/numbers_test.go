@@ -21,7 +21,7 @@ import (
 func shelf(t *testing.T) (*routing.Table, *feed.Store, *miniredis.Miniredis) {
 	t.Helper()
 	m := miniredis.RunT(t)
-	rdb := redis.NewClient(&redis.Options{Addr: m.Addr(), MaxRetries: -1, DialerRetries: 1, ReadTimeout: time.Second})
+	rdb := redis.NewClient(&redis.Options{Addr: m.Addr(), MaxRetries: -1, DialerRetries: 1, ReadTimeout: 15 * time.Second})
 	t.Cleanup(func() { rdb.Close() })
 	store, err := feed.NewStore(rdb, "test", feed.StoreOptions{OverrideLead: 3 * time.Second})
 	if err != nil {

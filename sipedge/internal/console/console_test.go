@@ -142,7 +142,7 @@ func served(t *testing.T, d *desk, more ...func(*Options)) (open func() *browser
 	t.Helper()
 	tokens = map[string]string{"vic": admin.NewToken(), "anna": admin.NewToken()}
 	people := []admin.Token{{Name: "vic", Role: admin.Viewer, Hash: admin.Hash(tokens["vic"])}, {Name: "anna", Role: admin.Operator, Hash: admin.Hash(tokens["anna"]), Subject: "id1"}}
-	s, err := admin.Open(t.Context(), admin.Options{Address: "127.0.0.1:0", Tokens: people}, admin.Parts{Health: d, Resources: []admin.Resource{
+	s, err := admin.Open(t.Context(), admin.Options{Address: "127.0.0.1:0", Tokens: people, Burst: 1e6}, admin.Parts{Health: d, Resources: []admin.Resource{
 		admin.CutoversOf(d), admin.CutoversBy(d), admin.OrdersBy(d), admin.FleetOf(d), admin.JournalOf(d), admin.CutoverCallsOf(d), admin.NotesBy(d), admin.LinksBy(d), admin.CarriersBy(d.carrier), admin.LookupsBy(&d.lookups), admin.BatchesBy(d.batches), admin.ExplainBy(d)}})
 	if err != nil {
 		t.Fatal(err)

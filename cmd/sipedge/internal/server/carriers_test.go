@@ -44,7 +44,7 @@ func TestWebhookConnectionsAreBounded(t *testing.T) {
 		dial()
 	}
 	last := dial()
-	_ = last.SetReadDeadline(time.Now().Add(2 * time.Second))
+	_ = last.SetReadDeadline(time.Now().Add(4 * time.Second)) // less than the server's ReadHeaderTimeout
 	if _, err := last.Read(make([]byte, 1)); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("connection 257 was kept: %v", err)
 	}

@@ -38,7 +38,11 @@ func TestHealthNamesAWrongStoreClock(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := health{healthy{}, d, c, func() []string { return nil }, func() []admin.Reason { return nil }}
-	for by, want := range map[time.Duration]string{0: "", -10 * time.Minute: "differs by -10m0s"} {
+	for _, step := range []struct {
+		by   time.Duration
+		want string
+	}{{0, ""}, {-10 * time.Minute, "differs by -10m0s"}} {
+		by, want := step.by, step.want
 		c.Hear(clock.Reading{Store: time.Unix(1_800_000_000, 0).Add(by), Epoch: by.String(), Settled: true}, c.Mark())
 		r := o.Health()
 		if want == "" && len(r.Degraded) > 0 || want != "" && (len(r.Degraded) != 1 || !strings.Contains(r.Degraded[0].Detail, want)) {

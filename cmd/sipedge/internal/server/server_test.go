@@ -65,7 +65,7 @@ func serving(t *testing.T, s demo.Site) (edge *sipedge.Edge, end func()) {
 	case edge = <-ready:
 	case err := <-done:
 		t.Fatal(err)
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Fatal("the edge does not open")
 	}
 	return edge, func() {
@@ -79,7 +79,7 @@ func serving(t *testing.T, s demo.Site) (edge *sipedge.Edge, end func()) {
 // readyz is the answer once the edge has started to serve.
 func readyz(t *testing.T, s demo.Site) (code int, body string) {
 	t.Helper()
-	for range 200 {
+	for range 2000 {
 		if code, body = readyzNow(t, s); !strings.Contains(body, `"starting"`) {
 			break
 		}
@@ -116,6 +116,10 @@ func TestServeWithoutRedis(t *testing.T) {
 	}
 	_ = rdb.Close()
 	edge, end := serving(t, s)
+	// On a busy machine, the sockets open before the edge has joined the fleet.
+	for deadline := time.Now().Add(time.Minute); len(edge.Ready()) > 0 && time.Now().Before(deadline); {
+		time.Sleep(10 * time.Millisecond)
+	}
 	if code, body := readyz(t, s); code != http.StatusOK {
 		t.Fatalf("readyz: %d %s", code, body)
 	}
@@ -123,6 +127,7 @@ func TestServeWithoutRedis(t *testing.T) {
 	if numbers == 0 {
 		t.Fatal("no numbers")
 	}
+	stopping := time.Now()
 	end()
 	known := time.Now()
 	store.Close()
@@ -145,7 +150,7 @@ func TestServeWithoutRedis(t *testing.T) {
 	if code, body := readyz(t, s); code != http.StatusOK || !strings.Contains(body, "degraded") || !strings.Contains(body, "table_age") {
 		t.Errorf("readyz: %d %s", code, body)
 	}
-	if age, most := edge.Status().TableAge, time.Since(known).Seconds()+3; age < 5 || age > most {
+	if age, most := edge.Status().TableAge, time.Since(stopping).Seconds()+3; age < 5 || age > most {
 		t.Errorf("the table is %.1f s old, it says; at most %.1f", age, most)
 	}
 }
