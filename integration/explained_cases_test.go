@@ -123,7 +123,7 @@ func ways(add adder) {
 	plain := func(name string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", numberOf(name)) } }
 	add("both gateways are dead: nothing comes back", plain("silent"), "did not respond; gateway legacy-", of(numberOf("silent"))...)
 	add("a gateway says 100 and nothing more", func(s *stage) {
-		s.cancel(numberOf("only_100"), "nothing that comes", 3*time.Second)
+		s.cancel(numberOf("only_100"), "nothing that comes", 6*time.Second) // well past the progress timer
 	}, "sent only 100 Trying; failing over", "ladder", "--number", numberOf("only_100"))
 	add("it rings and nobody answers", plain("rings"), "the call rang but was not answered in time", of(numberOf("rings"))...)
 	add("no process listens on the gateway's port", plain("closed_port"), "gateway closed-port", of(numberOf("closed_port"))...)

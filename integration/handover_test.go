@@ -29,7 +29,7 @@ func handedOver(t *testing.T) (calls int, gap time.Duration) {
 // nothing of it, go on talking through them: before the edge says that it is ready,
 // and from then on without a loss. Other calls have their ports again, too.
 func TestMediaOutlivesAPlannedRestart(t *testing.T) {
-	testenv.Parallel(t)
+	// Not parallel: during the restart, the edge of another test could take these media ports.
 	calls, bound := handedOver(t)
 	l, edge := lab.Open(t, anchorEdits...)
 	others := strconv.Itoa(calls)

@@ -23,8 +23,8 @@ func TestLinesTalkToSipp(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(l.Dir, "tone.raw"), bytes.Repeat([]byte{0xff, 0x80}, 4000), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	echo := l.CallAt("127.0.0.1", "uac_line", "-s", "echo", "-d", "2500", "-m", "3")
-	meter := l.CallAt("127.0.0.1", "uac_line", "-s", "meter.answer-after-1", "-d", "2500", "-m", "2")
+	echo := l.CallAt("127.0.0.1", "uac_line", "-s", "echo", "-d", "5500", "-m", "3")
+	meter := l.CallAt("127.0.0.1", "uac_line", "-s", "meter.answer-after-1", "-d", "5500", "-m", "2")
 	echo.Passed()
 	meter.Passed()
 	fromCaller, fromCallee := mediaOf(t, l)
@@ -47,7 +47,7 @@ func TestLinesSoundRight(t *testing.T) {
 	for _, law := range []sound.Law{sound.PCMU, sound.PCMA} {
 		t.Run(law.String(), func(t *testing.T) {
 			h := newHandset(t)
-			caller := l.CallAt("127.0.0.1", "uac_line_media", "-s", "milliwatt", "-d", "3000", "-m", "1", "-key", "rtp_port", strconv.Itoa(h.port()), "-key", "law", strconv.Itoa(int(law)))
+			caller := l.CallAt("127.0.0.1", "uac_line_media", "-s", "milliwatt", "-d", "6000", "-m", "1", "-key", "rtp_port", strconv.Itoa(h.port()), "-key", "law", strconv.Itoa(int(law)))
 			caller.Passed()
 			packets := h.heard()
 			var pcm []int16

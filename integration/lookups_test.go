@@ -145,6 +145,9 @@ func TestLookupsThroughTelnyxAPI(t *testing.T) {
 	}
 	t.Log(s.prints(0, []string{"lookup", lookedUp, "+18005550100"}, "North Telecom", "2017-10-20", "differs", "toll-free numbers have no LRN"))
 	s.prints(0, []string{"lookup", lookedUp, "--write"}, "updated")
+	lab.Until(t, patience, "the update to reach the number table", func() bool {
+		return strings.Contains(s.prints(0, []string{"numbers", "get", lookedUp, "--json"}), `"lrn": "+12025559000"`)
+	})
 	s.prints(0, []string{"numbers", "get", lookedUp, "--json"}, `"lrn": "+12025559000"`, `"underlying_carrier": "North Telecom"`, `"routing_authority": "legacy"`)
 	out := s.prints(1, []string{"lookup", lookedUp, "--source", "broken", "--write"}, "unknown", "HTTP 401")
 	s.edge.UntilLogged("lookup failed")

@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -62,23 +63,41 @@ func newHandset(t testing.TB) *handset {
 	if err != nil {
 		t.Fatal(err)
 	}
+	raw, err := c.SyscallConn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if failed := raw.Control(func(fd uintptr) { err = syscall.SetsockoptInt(int(fd), syscall.SOL_SOCKET, syscall.SO_TIMESTAMP, 1) }); failed != nil || err != nil {
+		t.Fatal(failed, err)
+	}
 	h := &handset{t: t, conn: c}
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		b := make([]byte, 2000)
+		b, control := make([]byte, 2000), make([]byte, 64)
 		for {
-			n, _, err := c.ReadFromUDPAddrPort(b)
+			n, controlLen, _, _, err := c.ReadMsgUDPAddrPort(b, control)
 			if err != nil {
 				return
 			}
 			h.mu.Lock()
-			h.got = append(h.got, heard{time.Now(), bytes.Clone(b[:n])})
+			h.got = append(h.got, heard{kernelArrival(control[:controlLen]), bytes.Clone(b[:n])})
 			h.mu.Unlock()
 		}
 	}()
 	t.Cleanup(func() { c.Close(); <-done })
 	return h
+}
+
+// kernelArrival is when the kernel received a packet. On a busy machine, the reader wakes up later,
+// and that delay would count as jitter.
+func kernelArrival(control []byte) time.Time {
+	var at syscall.Timeval
+	messages, err := syscall.ParseSocketControlMessage(control)
+	if err != nil || len(messages) == 0 || binary.Read(bytes.NewReader(messages[0].Data), binary.NativeEndian, &at) != nil {
+		return time.Now()
+	}
+	return time.Unix(at.Unix())
 }
 
 func (h *handset) port() int { return h.conn.LocalAddr().(*net.UDPAddr).Port }
@@ -186,7 +205,7 @@ func TestMediaThroughTheProgram(t *testing.T) {
 	t.Parallel()
 	l, edge := lab.Open(t, anchorEdits...)
 	a, b := newHandset(t), newHandset(t)
-	caller, gateway := call(l, a, b, 6500)
+	caller, gateway := call(l, a, b, 10000) // must outlast the 5 s of packets below
 	stopSpraying := spray(t, a.to, b.to)
 	dice := rand.New(rand.NewPCG(6, 2))
 	var talking sync.WaitGroup
@@ -389,7 +408,7 @@ func TestSippTalksThroughTheRelay(t *testing.T) {
 		t.Fatal(err)
 	}
 	gateway := l.Gateway("legacy-a", "uas_rtp", 3)
-	caller := l.Call("uac_rtp", legacyNumber, "legacy-a", "-d", "2500", "-m", "3")
+	caller := l.Call("uac_rtp", legacyNumber, "legacy-a", "-d", "5500", "-m", "3")
 	caller.Passed()
 	gateway.Passed()
 	fromCaller, fromCallee := mediaOf(t, l)
