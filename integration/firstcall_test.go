@@ -14,7 +14,7 @@ func TestCarrierIsSetUpByItsFirstCall(t *testing.T) {
 	t.Parallel()
 	for _, transport := range []string{"udp", "tcp"} {
 		t.Run(transport, func(t *testing.T) {
-			l, edge := lab.Open(t, lab.Edit{Old: `[ "127.0.0.0/8" ]`, New: `[ "127.0.0.1" ]`})
+			l, edge := lab.Open(t, lab.Edit{Old: `[ "127.0.0.0/8" ]`, New: `[ "127.0.0.1" ]`}, longTimers("5071"))
 			lab.NewGateway(t, l.GatewayPort("legacy-a"), asTold)
 			call := func() (p *lab.Peer, id string) {
 				p, id = l.Peer(transport, "127.0.1.1", 0), lab.Serial()

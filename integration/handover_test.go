@@ -31,7 +31,7 @@ func handedOver(t *testing.T) (calls int, gap time.Duration) {
 func TestMediaOutlivesAPlannedRestart(t *testing.T) {
 	// Not parallel: during the restart, the edge of another test could take these media ports.
 	calls, bound := handedOver(t)
-	l, edge := lab.Open(t, anchorEdits...)
+	l, edge := lab.Open(t, append(anchoring(""), longTimers("5071"), longTimers("5081"))...)
 	others := strconv.Itoa(calls)
 	answering := l.Gateway("speakops-a", "uas_answered", calls)
 	calling := l.CallAt("127.0.0.1", "uac_answered", "-s", speakopsNumber, "-key", "gateway", "speakops-a", "-m", others, "-l", others, "-rp", "100", "-d", "14000")

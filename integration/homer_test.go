@@ -69,7 +69,7 @@ func (h *homer) packets() [][]byte {
 // and returns the call's name and the messages of its ladder.
 func mirrored(t *testing.T, address string) (call string, list []ladder.Step) {
 	t.Helper()
-	l := lab.New(t, lab.Edit{Old: "telemetry:\n", New: fmt.Sprintf("telemetry:\n  hep: { address: %q }\n", address)})
+	l := lab.New(t, lab.Edit{Old: "telemetry:\n", New: fmt.Sprintf("telemetry:\n  hep: { address: %q }\n", address)}, longTimers("5071"))
 	token := admitted(l, map[string]string{"anna": "operator"})["anna"]
 	l.Import()
 	l.Serve("edge")

@@ -27,7 +27,7 @@ func established(l *lab.Lab, hold string) (caller, gateway *lab.Sipp) {
 // wish, and then the process ends well.
 func TestDrain(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t)
+	l, edge := lab.Open(t, longTimers("5071"))
 	ping := l.Peer("udp", "127.0.0.1", 0)
 	if code := ping.PingWithin(patience); code != 200 {
 		t.Fatalf("OPTIONS before the drain: %d, want 200", code)
@@ -53,7 +53,7 @@ func TestDrain(t *testing.T) {
 // A call that does not end keeps a drain no longer than drain_timeout.
 func TestDrainIsBounded(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t, lab.Edit{Old: "drain_timeout: 20s", New: "drain_timeout: 1s"})
+	l, edge := lab.Open(t, lab.Edit{Old: "drain_timeout: 20s", New: "drain_timeout: 1s"}, longTimers("5071"))
 	established(l, "30000")
 	began := time.Now()
 	edge.Signal(syscall.SIGTERM)
@@ -70,7 +70,7 @@ func TestDrainIsBounded(t *testing.T) {
 // routes the BYE of a call it has never seen.
 func TestRestartMidDialog(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t)
+	l, edge := lab.Open(t, longTimers("5071"))
 	caller, gateway := established(l, "2500")
 	edge.Kill()
 	edge = l.Serve("edge")
@@ -91,7 +91,7 @@ func TestAnotherEdgeTakesTheDialog(t *testing.T) {
 	}{{"same_key", "", true}, {"other_key", "some other key that has 32 bytes", false}} {
 		t.Run(key.name, func(t *testing.T) {
 			t.Parallel()
-			l, edge := lab.Open(t)
+			l, edge := lab.Open(t, longTimers("5071"))
 			caller, gateway := established(l, "5000")
 			edge.Kill()
 			l.Edit("id: lab-1", "id: lab-2")
@@ -117,7 +117,7 @@ func TestAnotherEdgeTakesTheDialog(t *testing.T) {
 // go by the new one, and a wrong file changes nothing.
 func TestReload(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t)
+	l, edge := lab.Open(t, longTimers("5071"))
 	caller, gateway := established(l, "3000")
 	l.Edit(`"sip:127.0.0.1:5070", priority: 1`, `"sip:127.0.0.1:5070", priority: 3`)
 	edge.Reload()

@@ -19,7 +19,7 @@ import (
 // Redis is dead; what was lost is listed, and an operator has it written again.
 func TestWhatRedisLostIsBroughtBack(t *testing.T) {
 	t.Parallel()
-	l := lab.New(t,
+	l := lab.New(t, longTimers("5071"),
 		lab.Edit{Old: "  listen: \"127.0.0.1:8080\"\n", New: "  listen: \"127.0.0.1:8080\"\n  tokens: [ { name: ops-anna, role: operator, hash: \"" + admin.Hash(anna) + "\" } ]\n"},
 		lab.Edit{Old: "\nredis:\n", New: "\nnumbers: { max_staleness: 3s }\nredis:\n"})
 	shownUsers(t, l)

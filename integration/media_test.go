@@ -203,7 +203,7 @@ func mediaCDRs(t testing.TB, l *lab.Lab, n int) (found []mediaCDR) {
 // sprays the ports meanwhile, and gets nothing.
 func TestMediaThroughTheProgram(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t, anchorEdits...)
+	l, edge := lab.Open(t, append(anchoring(""), longTimers("5071"))...)
 	a, b := newHandset(t), newHandset(t)
 	caller, gateway := call(l, a, b, 10000) // must outlast the 5 s of packets below
 	stopSpraying := spray(t, a.to, b.to)
@@ -403,7 +403,7 @@ func TestMeterAgreesWithTshark(t *testing.T) {
 // SIPp sends and takes the media itself.
 func TestSippTalksThroughTheRelay(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t, anchorEdits...)
+	l, edge := lab.Open(t, append(anchoring(""), longTimers("5071"))...)
 	if err := os.WriteFile(filepath.Join(l.Dir, "tone.raw"), bytes.Repeat([]byte{0xff, 0x80}, 4000), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -424,7 +424,7 @@ func TestSippTalksThroughTheRelay(t *testing.T) {
 // comes back through the relay, and the edge has seen the digit both ways.
 func TestSippPlaysCaptures(t *testing.T) {
 	t.Parallel()
-	l, _ := lab.Open(t, anchorEdits...)
+	l, _ := lab.Open(t, append(anchoring(""), longTimers("5071"))...)
 	gateway := l.Gateway("legacy-a", "uas_echo", 1, "-rtp_echo")
 	caller := l.Call("uac_pcap", legacyNumber, "legacy-a", "-d", "1500")
 	caller.Passed()

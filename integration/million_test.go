@@ -19,7 +19,7 @@ import (
 // that holds on any machine.
 func TestManyNumbers(t *testing.T) {
 	numbers := max(1000, testenv.Count(t, "NUMBERS", 50_000, 10_000_000))
-	l := lab.New(t)
+	l := lab.New(t, longTimers("5071"), longTimers("5081"))
 	began := time.Now()
 	// Each number has its own destination, on the side that does not get its calls.
 	destination := func(i int) []string {
