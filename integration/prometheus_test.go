@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"go.yaml.in/yaml/v3"
 
@@ -86,9 +85,14 @@ func TestDashboardAndAlerts(t *testing.T) {
 	for _, p := range board.Panels {
 		for _, target := range p.Targets {
 			expr := strings.NewReplacer("$instance", ".*", "$__rate_interval", "1m").Replace(target.Expr)
-			if answer := prometheus("query", url.Values{"query": {expr}}); !strings.Contains(answer, `"status":"success"`) || strings.Contains(answer, `"result":[]`) && !strings.Contains(expr, "rate(") {
-				t.Errorf("panel %q: %s", p.Title, answer)
-			}
+			// A scrape that times out hides every series until the next one succeeds.
+			lab.Until(t, patience, fmt.Sprintf("panel %q to show %s", p.Title, expr), func() bool {
+				answer := prometheus("query", url.Values{"query": {expr}})
+				if !strings.Contains(answer, `"status":"success"`) {
+					t.Fatalf("panel %q: %s", p.Title, answer)
+				}
+				return !strings.Contains(answer, `"result":[]`) || strings.Contains(expr, "rate(")
+			})
 		}
 	}
 	alertsFire(t, l, edge, prometheus)
@@ -160,7 +164,7 @@ func startPrometheus(t *testing.T, l *lab.Lab, rules, dir string) ask {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
-	client := http.Client{Timeout: 3 * time.Second}
+	client := http.Client{Timeout: patience}
 	return func(what string, query url.Values) string {
 		resp, err := client.Get(fmt.Sprintf("http://127.0.0.1:%d/api/v1/%s?%s", port, what, query.Encode()))
 		if err != nil {

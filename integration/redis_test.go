@@ -310,13 +310,13 @@ func TestRecordsAreFollowed(t *testing.T) {
 // over.
 func TestCallsAcrossAnInstant(t *testing.T) {
 	t.Parallel()
-	l, edge := lab.Open(t)
+	l, edge := lab.Open(t, stallTolerantRoutes...)
 	legacy, speakops := busyGateway(t, l.GatewayPort("legacy-a")), busyGateway(t, l.GatewayPort("speakops-a"))
-	earliest, latest := forceSpeakOps(t, l)
+	_, latest := forceSpeakOps(t, l)
 	p := l.Peer("udp", "127.0.0.1", 0)
-	time.Sleep(time.Until(earliest.Add(-time.Second)))
 	var ids []string
-	for time.Now().Before(latest.Add(time.Second)) {
+	for last := false; !last; {
+		last = time.Now().After(latest.Add(time.Second))
 		id := lab.Serial()
 		ids = append(ids, id)
 		p.Send(p.Request("INVITE", legacyNumber, id, ""))
@@ -329,7 +329,10 @@ func TestCallsAcrossAnInstant(t *testing.T) {
 		}
 		p.Send(p.Ack(answer))
 	}
-	before, after := len(legacy.Heard("INVITE sip:")), len(speakops.Heard("INVITE sip:"))
+	distinct := func(gateway *lab.Peer) int { // the edge retransmits an INVITE that is answered late
+		return len(slices.Compact(slices.Sorted(slices.Values(gateway.Heard("INVITE sip:")))))
+	}
+	before, after := distinct(legacy), distinct(speakops)
 	if before == 0 || after == 0 || before+after != len(ids) {
 		t.Errorf("%d calls: %d went to legacy, %d to speakops", len(ids), before, after)
 	}

@@ -49,6 +49,9 @@ func calls(all []moved) (n int) {
 func TestAReplayForetellsTheNextCalls(t *testing.T) {
 	t.Parallel()
 	l := lab.New(t, lab.Edit{Old: "cutover: { init: auto }", New: "cutover: { init: auto, lead: 2s, guard: 900ms, require_second_person: false }"})
+	for _, e := range stallTolerantRoutes {
+		l.Edit(e.Old, e.New)
+	}
 	tokens := admitted(l, map[string]string{"anna": "operator"})
 	l.Edit("  prefix: lab\n", "  prefix: lab\n  writer: { username: default, password: \"${SIPEDGE_LAB_KEY}\" }\n")
 	const all, ordered, held = 60, 40, 5 // numbers; of the order; of these an operator keeps some on the old side
@@ -124,15 +127,21 @@ cutover: { id: c-7, purpose: port_in, mode: manual, on_close: page, window_open:
 		}
 	}
 
-	l.CutoverctlAs(tokens["anna"], "plan", plan) // its warnings are acknowledged below
-	var lint struct{ Findings []struct{ Name string } }
-	out, _ := l.CutoverctlAs(tokens["anna"], "lint", "c-7", "--json")
-	must(t, json.Unmarshal([]byte(out), &lint))
-	var names []string
-	for _, f := range lint.Findings {
-		names = append(names, f.Name)
-	}
-	ctl(0, "lint", "c-7", "--acknowledge", strings.Join(names, ","), "--because", "a bench")
+	l.CutoverctlAs(tokens["anna"], "plan", plan)                  // its warnings are acknowledged below
+	lab.Until(t, patience, "lint to find no error", func() bool { // the order's state reaches the number table a moment later
+		var lint admin.Lint
+		out, _ := l.CutoverctlAs(tokens["anna"], "lint", "c-7", "--json")
+		must(t, json.Unmarshal([]byte(out), &lint))
+		var names []string
+		for _, f := range lint.Findings {
+			names = append(names, f.Name)
+		}
+		out, code := l.CutoverctlAs(tokens["anna"], "lint", "c-7", "--acknowledge", strings.Join(names, ","), "--because", "a bench")
+		if code != 0 {
+			t.Logf("cutoverctl lint --acknowledge: exit code %d\n%s", code, out)
+		}
+		return code == 0
+	})
 	ctl(0, "arm", "c-7", "--yes")
 	ctl(0, "flip", "c-7", "--yes")
 	lab.Until(t, patience, "the flip", func() bool { return strings.Contains(ctl(0, "cutovers", "show", "c-7"), "flipped") })

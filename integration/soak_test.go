@@ -10,12 +10,19 @@ import (
 	"github.com/speakops/sipedge/integration/testenv"
 )
 
+// stallTolerantRoutes keeps the edge from giving up on a gateway that stalls for a few seconds. It is
+// for tests that place many calls and allow none to fail.
+var stallTolerantRoutes = []lab.Edit{
+	{Old: "5071\", priority: 2 }\n    no_answer: 1s\n    progress: 2s\n    ring_timeout: 3s\n", New: "5071\", priority: 2 }\n    no_answer: 6s\n    progress: 7s\n"},
+	{Old: "5081\", priority: 2 }\n    no_answer: 1s\n    progress: 2s\n    ring_timeout: 3s\n", New: "5081\", priority: 2 }\n    no_answer: 6s\n    progress: 7s\n"},
+}
+
 // TestSoak carries many calls with not one failed and nothing repeated, and then
 // wants goroutines and memory back where they were.
 func TestSoak(t *testing.T) {
 	const rate = 200 // calls a second: on a busy machine SIPp itself is the first to be late
 	calls := max(100, testenv.Count(t, "SOAK_CALLS", 5000, 100_000))
-	l, edge := lab.Open(t)
+	l, edge := lab.Open(t, stallTolerantRoutes...)
 	run := func(n int) {
 		t.Helper()
 		bound := time.Duration(n)*time.Second/rate + time.Minute

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/media/sound"
 )
 
@@ -29,7 +30,8 @@ func TestSoftphonesTalkThroughTheSRTPBridge(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			homer := newHomer(t)
-			l := lab.New(t, anchorEdits[1],
+			ports := testenv.Ports(t, 20) // in a shared range, another edge could take the call's ports during the restart
+			l := lab.New(t, lab.Edit{Old: "ports: 30000-30998", New: fmt.Sprintf("ports: %d-%d", ports, ports+19)},
 				lab.Edit{Old: "{ id: legacy-a,", New: "{ id: legacy-a, egress: { srtp: " + c.policy + " },"},
 				lab.Edit{Old: "level: info", New: "level: debug"},
 				lab.Edit{Old: "telemetry:\n", New: fmt.Sprintf("telemetry:\n  hep: { address: \"tcp://%s\" }\n", homer.Addr())})

@@ -213,11 +213,11 @@ func TestTestcallHearsEveryLine(t *testing.T) {
 			"announce-404": {[]string{"--expect-code", "404"}, func(r *testcall.Report) bool {
 				return r.EarlyMedia && r.Media.Heard.Packets > 200 && r.Media.Heard.Sound > 0
 			}},
-			"ring":       {[]string{"--ring", "1s", "--expect-code", "487"}, func(r *testcall.Report) bool { return r.GaveUp && r.Media == nil }},
+			"ring":       {[]string{"--ring", "5s", "--expect-code", "487"}, func(r *testcall.Report) bool { return r.GaveUp && r.Media == nil }},
 			"busy":       {[]string{"--expect-code", "486"}, func(r *testcall.Report) bool { return r.Media == nil }},
 			"reject-603": {[]string{"--expect-code", "603"}, func(r *testcall.Report) bool { return !r.Answered() }},
-			"echo.answer-after-1": {[]string{"--expect-echo", "--talk", "4s"}, func(r *testcall.Report) bool {
-				return time.Duration(r.Setup-r.PostDialDelay) > 900*time.Millisecond // RFC 3261: 180 first, 200 a second later
+			"echo.answer-after-5": {[]string{"--expect-echo", "--talk", "4s"}, func(r *testcall.Report) bool {
+				return time.Duration(r.Setup) > 4900*time.Millisecond && time.Duration(r.Setup-r.PostDialDelay) > 900*time.Millisecond // RFC 3261: 180 first, 200 later
 			}},
 			"silence.hangup-after-1": {[]string{"--talk", "20s"}, func(r *testcall.Report) bool { return r.HungUpBy == "callee" }},
 		} {

@@ -28,11 +28,12 @@ import (
 func TestRedisTroubleUnderLoad(t *testing.T) {
 	testenv.Parallel(t)
 	rounds, rate := testenv.Count(t, "TROUBLE_ROUNDS", 1, 10), testenv.Count(t, "TROUBLE_RATE", 60, 300)
-	l := lab.New(t)
+	l := lab.New(t, stallTolerantRoutes...)
 	a, b := l.Redis, lab.NewRedis(t)
 	l.Import()
 	b.Follow(t, a)
 	sentinel := lab.Sentinel(t, a)
+	setDownAfter(t, sentinel, patience)
 	l.Edit("  mode: standalone\n  addresses: [ \"127.0.0.1:6379\" ]\n", "  mode: sentinel\n  sentinel_master: numbers\n  addresses: [ \""+sentinel+"\" ]\n")
 	edge := l.Serve("edge")
 
@@ -56,7 +57,7 @@ func TestRedisTroubleUnderLoad(t *testing.T) {
 	time.Sleep(time.Second)
 	master, replica := a, b
 	for range rounds {
-		trouble(t, master, replica)
+		trouble(t, sentinel, master, replica)
 		master, replica = replica, master
 	}
 	for _, s := range []*lab.Sipp{caller, legacy, speakops} {
@@ -86,9 +87,18 @@ func TestRedisTroubleUnderLoad(t *testing.T) {
 	}
 }
 
-// trouble is everything that can befall a master, and then its end.
-func trouble(t *testing.T, master, replica *lab.Redis) {
+// setDownAfter sets how long a master must be silent before Sentinel replaces it.
+func setDownAfter(t *testing.T, sentinel string, d time.Duration) {
 	t.Helper()
+	c := redis.NewSentinelClient(&redis.Options{Addr: sentinel, ReadTimeout: patience})
+	defer c.Close()
+	must(t, c.Set(t.Context(), "numbers", "down-after-milliseconds", strconv.FormatInt(d.Milliseconds(), 10)).Err())
+}
+
+// trouble is everything that can befall a master, and then its end.
+func trouble(t *testing.T, sentinel string, master, replica *lab.Redis) {
+	t.Helper()
+	setDownAfter(t, sentinel, patience) // after an early failover, the flush would hit the wrong server
 	ctx := context.Background()
 	c := master.Client()
 	defer c.Close()
@@ -105,6 +115,7 @@ func trouble(t *testing.T, master, replica *lab.Redis) {
 		t.Fatal(err)
 	}
 	time.Sleep(1500 * time.Millisecond)
+	setDownAfter(t, sentinel, 500*time.Millisecond)
 	master.Kill()
 	at := replica.Client()
 	defer at.Close()

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -75,7 +76,7 @@ func untilNothingStands(t testing.TB, edge *lab.Edge, bound time.Duration) {
 func TestVanishedCallersHoldNothing(t *testing.T) {
 	t.Parallel()
 	const calls = 20
-	l := lab.New(t, clocked...)
+	l := lab.New(t, anchoring(", inactivity: 8s, on_inactivity: hangup")...) // the calls must outlast the checks in full
 	l.Edit("limits: { concurrent: 400 }", fmt.Sprintf("limits: { concurrent: %d }", calls))
 	l.Import()
 	edge := l.Serve("edge")
@@ -92,7 +93,7 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 	lab.Until(t, patience, "every call to be up", func() bool { return strings.Count(gateway.Messages(), "\nACK sip:") >= calls })
 	full("the calls to hold their places")
 	killed.Kill()
-	untilNothingStands(t, edge, 20*time.Second)
+	untilNothingStands(t, edge, 24*time.Second)
 	gateway.Passed() // it got its BYEs
 
 	// To this one an answer is a reason to give up.
@@ -100,7 +101,7 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 	gaveUp := l.CallAt("127.0.0.1", "uac_no_answer", fast...)
 	lab.Until(t, patience, "SIPp to give every call up", func() bool { return strings.Count(gaveUp.Messages(), "\nCANCEL sip:") >= calls })
 	full("calls that SIPp gave up to hold their places")
-	untilNothingStands(t, edge, 20*time.Second)
+	untilNothingStands(t, edge, 24*time.Second)
 	gaveUp.Kill()
 	gateway.Kill()
 
@@ -115,7 +116,7 @@ func TestVanishedCallersHoldNothing(t *testing.T) {
 func TestMediaSoak(t *testing.T) {
 	const rate = 150 // calls a second; a pair of ports rests for 2 s at least
 	calls := max(100, testenv.Count(t, "SOAK_CALLS", 1000, 100_000))
-	l, edge := lab.Open(t, clocked...)
+	l, edge := lab.Open(t, slices.Concat(clocked, stallTolerantRoutes)...)
 	run := func(n int) (failed int) {
 		t.Helper()
 		bound := time.Duration(n)*time.Second/rate + time.Minute

@@ -146,10 +146,16 @@ func (w *town) took(what string, p person, args ...string) time.Duration {
 func (w *town) flipped(p person) {
 	w.t.Helper()
 	w.ready()
-	w.until("the order to know of the flip", func() bool {
-		c, err := tells[admin.Cutover](w.t.Context(), p, w.edges[0], "cutovers", "c-0")
-		return err == nil && c.Phase == "flipped"
-	})
+	for _, e := range w.edges { // each reconnects on its own, and refuses changes until Redis has recovered
+		w.until(e.name+" to see Redis recovered", func() bool {
+			out, _ := p.asks(w.t.Context(), e, "store", "--json")
+			return strings.Contains(out, `"recovered": true`)
+		})
+		w.until("the order to know of the flip", func() bool {
+			c, err := tells[admin.Cutover](w.t.Context(), p, e, "cutovers", "c-0")
+			return err == nil && c.Phase == "flipped"
+		})
+	}
 }
 
 // flip is what one instant looked like from all edges.
