@@ -69,7 +69,7 @@ components:
           description: A human-readable summary.
           type: string
         trouble:
-          description: Why the activation has not happened. Routing is unchanged.
+          description: Why the numbers have not been activated. While they are not active, routing is unchanged.
           type: string
       required:
         - cutover
@@ -144,7 +144,7 @@ components:
           maxLength: 256
           type: string
         action:
-          description: The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately.
+          description: The action to run. The "request" action lints and rehearses each cutover, then requests approval to arm it. If approval by a second person is not required, that action arms the cutover immediately.
           enum:
             - rehearse
             - request
@@ -160,7 +160,7 @@ components:
             - reschedule
           type: string
         at:
-          description: The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date.
+          description: The new flip time for the "move" and "reschedule" actions. Rescheduling defaults to the FOC date.
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -187,12 +187,12 @@ components:
           minLength: 1
           type: string
         digest:
-          description: The digest returned by the preview. The action fails for this cutover if the cutover has changed since the preview.
+          description: The digest returned by the preview. If this cutover has changed since the preview, the action on it fails.
           maxLength: 64
           minLength: 64
           type: string
         warnings:
-          description: The finding codes of the warnings to accept. Used only when action is set to request.
+          description: The finding codes of the warnings to accept. Used only with the "request" action.
           items:
             type: string
           maxItems: 64
@@ -217,7 +217,7 @@ components:
       additionalProperties: false
       properties:
         action:
-          description: The action to run. The request action lints and rehearses each cutover, then requests approval to arm it. If the two-person rule is off, the cutover is armed immediately.
+          description: The action to run. The "request" action lints and rehearses each cutover, then requests approval to arm it. If approval by a second person is not required, that action arms the cutover immediately.
           enum:
             - rehearse
             - request
@@ -233,7 +233,7 @@ components:
             - reschedule
           type: string
         at:
-          description: The new flip time for the move and reschedule actions. For reschedule, the default is the FOC date.
+          description: The new flip time for the "move" and "reschedule" actions. Rescheduling defaults to the FOC date.
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -278,7 +278,7 @@ components:
             - armed
           type: string
         status:
-          description: The result. A value of unknown means that Redis did not confirm the change. In that case, retrieve the cutover to check its state.
+          description: The result. The value "unknown" means that Redis did not confirm the change. In that case, retrieve the cutover to check its state.
           enum:
             - ok
             - failed
@@ -441,7 +441,7 @@ components:
           format: int64
           type: integer
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -486,11 +486,11 @@ components:
           format: int64
           type: integer
         rescued:
-          description: Calls that failed on the other side (legacy or SpeakOps) and were retried on this side.
+          description: Calls that were retried on this side (legacy or SpeakOps) after they failed on the other side.
           format: int64
           type: integer
         routing_authority:
-          description: The side that the calls were routed to, or none if the edge rejected them.
+          description: Where the calls were routed. The value is "none" if the edge rejected them.
           enum:
             - legacy
             - speakops
@@ -596,7 +596,7 @@ components:
           description: The carrier's order ID.
           type: string
         others:
-          description: Related carrier orders from the same submission that have not been imported.
+          description: Other carrier orders that were submitted with this order but have not been imported.
           items:
             type: string
           type:
@@ -665,7 +665,7 @@ components:
           format: int64
           type: integer
         unclear:
-          description: Calls whose destination could not be determined.
+          description: Test calls for which it is unknown whether they reached an edge.
           format: int64
           type: integer
       required:
@@ -846,10 +846,10 @@ components:
           type: boolean
         first_call:
           $ref: "#/components/schemas/FirstCall"
-          description: The first call that the new side answered, or the first failed call if none has been answered.
+          description: The first call that was answered after the flip. If no call has been answered yet, this is the first call that failed.
         held:
           $ref: "#/components/schemas/Hold"
-          description: Set if the cutover is on hold. It stays armed but does not flip until it is resumed.
+          description: Present if the cutover is on hold. A cutover on hold stays armed but does not flip until it is resumed.
         mode:
           enum:
             - scheduled
@@ -902,7 +902,7 @@ components:
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
-          description: The current version of the fleet's cutover schedule, if it includes this cutover.
+          description: The current version of the fleet's cutover schedule. Omitted unless the schedule includes this cutover.
         rollback_until:
           description: The planned end of the rollback window. The original side (legacy or SpeakOps) stays available until then.
           format: date-time
@@ -920,7 +920,7 @@ components:
           type: string
         watch:
           $ref: "#/components/schemas/Watch"
-          description: The health of the new side during the monitoring period after the flip.
+          description: The health of the side (legacy or SpeakOps) that the numbers moved to, during the monitoring period after the flip.
         window_close:
           format: date-time
           type: string
@@ -953,7 +953,7 @@ components:
           description: Why call data from other edges is currently unavailable.
           type: string
         changes:
-          description: True if the response contains only changes. Unchanged entries are omitted from the seconds field, and the notable field is empty if it has not changed.
+          description: True if the response contains only changes. In that case, the "seconds" field omits unchanged entries, and the "notable" field is empty unless it has changed.
           type: boolean
         cursor:
           description: Pass this value in the next request to receive only changes.
@@ -971,7 +971,7 @@ components:
             $ref: "#/components/schemas/NotableCall"
           type: array
         seconds:
-          description: Call counts per second, edge and side. Seconds with no calls are omitted.
+          description: The call counts for each one-second interval, by edge and by side (legacy or SpeakOps). Intervals with no calls are omitted.
           items:
             $ref: "#/components/schemas/CallSecond"
           type: array
@@ -987,7 +987,7 @@ components:
             $ref: "#/components/schemas/Cutover"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -1005,7 +1005,7 @@ components:
             $ref: "#/components/schemas/Network"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -1029,7 +1029,7 @@ components:
       additionalProperties: false
       properties:
         confirm:
-          description: The edge's identity, repeated as confirmation. If you declare an edge off while it is still running, it can misroute calls.
+          description: The edge's identity, repeated as confirmation. An edge that is declared offline while it is still running can misroute calls.
           type: string
         reason:
           maxLength: 256
@@ -1080,7 +1080,7 @@ components:
             - "null"
         contact:
           $ref: "#/components/schemas/Contact"
-          description: The customer contact for messages about the order. Messages are sent only if an address is set.
+          description: The customer contact for messages about the order. Messages are sent only if the contact's address field is set.
         documents:
           description: Links to documents. A new link replaces one with the same name.
           items:
@@ -1123,7 +1123,7 @@ components:
             - edge-1
           type: string
         problem:
-          description: Why the edge could not be reached, or why it would lose the emergency switch if it restarted.
+          description: Why the edge could not be reached, or why the emergency routing change would not survive a restart of the edge.
           type: string
         reached:
           type: boolean
@@ -1135,7 +1135,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         switches:
           items:
@@ -1160,7 +1160,7 @@ components:
             - array
             - "null"
         for:
-          description: How long the emergency switch lasts. The maximum is 24h or cutover.override_max, whichever is shorter.
+          description: How long emergency routing stays in effect. The maximum is 24h or cutover.override_max, whichever is shorter.
           examples:
             - 1h
           type: string
@@ -1216,7 +1216,7 @@ components:
         by:
           type: string
         count:
-          description: How many numbers the emergency switch applies to.
+          description: How many numbers the emergency routing change applies to.
           format: int64
           type: integer
         cutovers:
@@ -1238,7 +1238,7 @@ components:
         reason:
           type: string
         to:
-          description: Where calls are routed. A value of none ends any earlier emergency switches for these numbers.
+          description: Where calls are routed. The value "none" ends any emergency routing that is in effect for these numbers.
           enum:
             - legacy
             - speakops
@@ -1357,7 +1357,7 @@ components:
             - advanced
           type: string
         to:
-          description: The new porting_state. If the state results from an FOC, exception, cancellation or flip, send the corresponding event instead.
+          description: The new porting_state. For a state that results from an FOC, exception, cancellation or flip, send the corresponding event instead of this one.
           examples:
             - submitted
           type: string
@@ -1524,7 +1524,7 @@ components:
       additionalProperties: false
       properties:
         event:
-          description: The status of a checklist item changed. A port cannot settle until the e911 item is set to done or not_needed.
+          description: The status of a checklist item changed. A port cannot settle until the "e911" item is set to "done" or "not_needed".
           enum:
             - service_changed
           type: string
@@ -1703,7 +1703,7 @@ components:
             $ref: "#/components/schemas/ExplainTurns"
           type: array
         until:
-          description: When the call will be routed, if the decision is to hold it.
+          description: If the decision is to delay the call, the time at which the edge will try to route it again.
           format: date-time
           type: string
       required:
@@ -1798,7 +1798,7 @@ components:
         edge:
           type: string
         failed:
-          description: Why the call failed. Set only if the new side has not answered any call yet.
+          description: Why the call failed. Present only if no call has been answered since the flip.
           examples:
             - gateways_failed
           type: string
@@ -1864,7 +1864,7 @@ components:
           description: Whether the edge has been declared permanently offline.
           type: boolean
         prepared:
-          description: The revision number of a saved schedule change. Set until the edge learns whether the change was committed or aborted.
+          description: The revision number of a pending schedule change that the edge has saved. Omitted once the edge learns that it was committed or aborted.
           format: int64
           minimum: 0
           type: integer
@@ -1906,7 +1906,7 @@ components:
             $ref: "#/components/schemas/FleetEdge"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -1926,7 +1926,7 @@ components:
             - array
             - "null"
         because:
-          description: What determined the gateway's current state, such as probe (a health probe) or calls (the results of real calls).
+          description: What determined the gateway's current state, such as "probe" (a health probe) or "calls" (the results of real calls).
           type: string
         detail:
           type: string
@@ -1973,7 +1973,7 @@ components:
             $ref: "#/components/schemas/Gateway"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -2055,7 +2055,7 @@ components:
             $ref: "#/components/schemas/JournalEntry"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page, which may be empty.
+          description: Pass this value as the "after" parameter to get the next page, which may be empty.
           type: string
       required:
         - entries
@@ -2088,7 +2088,7 @@ components:
         head_hash:
           type: string
         lost:
-          description: Entries that were lost in a Redis failover after edges had read them.
+          description: Entries that edges had already read but that Redis then lost in a failover.
           items:
             type: string
           type: array
@@ -2195,17 +2195,17 @@ components:
           format: double
           type: number
         over_concurrent:
-          description: Attempts rejected by the concurrent limit.
+          description: How many call attempts were rejected by the concurrent call limit.
           format: int64
           minimum: 0
           type: integer
         over_rate:
-          description: Attempts rejected by the cps limit.
+          description: How many call attempts were rejected by the calls-per-second limit.
           format: int64
           minimum: 0
           type: integer
         share_concurrent:
-          description: How many concurrent calls this edge currently allows. The value is 0 if there is no limit or if this edge has no share of the limit.
+          description: How many concurrent calls this edge currently allows. 0 means either that there is no limit or that this edge has no share of the limit.
           format: int64
           type: integer
         share_cps:
@@ -2254,7 +2254,7 @@ components:
           format: int64
           type: integer
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         shed:
           description: The fraction of new calls (0 to 1) that are rejected because of overload, measured on the most overloaded listener or connection.
@@ -2281,7 +2281,7 @@ components:
         by:
           type: string
         name:
-          description: The document's name. If the name is loa, the link is sent to the customer for signing.
+          description: The document's name. The link of a document named 'loa' is sent to the customer for signing.
           examples:
             - loa
           type: string
@@ -2434,7 +2434,7 @@ components:
           format: int64
           type: integer
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         numbers:
           description: The lost records, sorted by number. If more than 100,000 records were lost, only an arbitrary subset is listed.
@@ -2663,7 +2663,7 @@ components:
             $ref: "#/components/schemas/CallByTheWay"
           type: array
         network:
-          description: The originating network, identified by the domain of its STIR/SHAKEN certificate. For unsigned calls, the domain or address range in P-Asserted-Identity is used. Omitted if unknown. Each edge tracks a few hundred networks and reports the rest as a single network named other.
+          description: The originating network, identified by the domain in the URL of its STIR/SHAKEN certificate. For an unsigned call, the network is the domain in P-Asserted-Identity or, if that header has an IP address, the range that contains the address. Omitted if unknown. Each edge tracks up to a few hundred networks and groups any further networks under the name "other".
           examples:
             - example.net
           type: string
@@ -2872,7 +2872,7 @@ components:
           minimum: 0
           type: integer
         warning:
-          description: Set if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route.
+          description: Present if the record refers to a route that does not exist or is of the wrong type, such as a SpeakOps route in legacy_route.
           type: string
       required:
         - public_number
@@ -2882,7 +2882,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         numbers:
           items:
@@ -2995,7 +2995,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         requests:
           items:
@@ -3023,7 +3023,7 @@ components:
           format: date-time
           type: string
         profile:
-          description: The built-in profile that matches this source's traffic, or generic if no carrier is recognized. Omitted if the source has not attempted a call.
+          description: The built-in profile that matches this source's traffic, or "generic" if no carrier is recognized. Omitted if the source has not attempted a call.
           examples:
             - twilio
           type: string
@@ -3037,7 +3037,7 @@ components:
             - 198.51.100.7
           type: string
         trunk:
-          description: A suggested trunk definition. If this source is one of your carriers, add the definition under trunks in the configuration.
+          description: A suggested trunk definition. If this source is one of your carriers, add the definition to the "trunks" section of the configuration.
           examples:
             - "- { id: twilio-198.51.100.7, profile: twilio, sources: [ \"198.51.100.7\" ] }"
           type: string
@@ -3052,7 +3052,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         offenders:
           items:
@@ -3097,7 +3097,7 @@ components:
             - array
             - "null"
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         orders:
           items:
@@ -3139,7 +3139,7 @@ components:
           format: date-time
           type: string
         exceptions:
-          description: Open exceptions. The order cannot proceed until they are cleared.
+          description: The order's unresolved exceptions. The order cannot proceed until they are cleared.
           items:
             $ref: "#/components/schemas/OrderException"
           type:
@@ -3151,7 +3151,7 @@ components:
         gaining_provider:
           type: string
         kind:
-          description: The order type. An order of type switch is a routing change without a port and does not appear in order lists.
+          description: The order type. An order of type "switch" changes routing without a port and does not appear in order lists.
           enum:
             - port_in
             - port_out
@@ -3163,7 +3163,7 @@ components:
         losing_provider:
           type: string
         messages:
-          description: Sent and pending messages to the customer.
+          description: The messages to the customer, both sent and pending.
           items:
             $ref: "#/components/schemas/OrderMessage"
           type:
@@ -3251,10 +3251,10 @@ components:
       additionalProperties: false
       properties:
         add_numbers:
-          description: Create missing number records. Numbers that have not ported yet are routed to the legacy side.
+          description: Create any missing number records. The new records route numbers that have not ported yet to the legacy side.
           type: boolean
         bulk:
-          description: Marks the request as part of a bulk import. The order is rejected if any of its numbers is in another open order, and an unknown losing provider is allowed.
+          description: Marks the request as part of a bulk import. A bulk import accepts an order whose losing provider is unknown, but rejects an order that shares a number with another open order.
           type: boolean
         customer_assignment:
           description: "The customer. Default: the value in the number records, or else the customer reference on the carrier's order."
@@ -3290,7 +3290,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         orders:
           items:
@@ -3331,10 +3331,10 @@ components:
             - done
           type: string
         problem:
-          description: Why delivery has failed so far. Delivery is retried while the state is waiting.
+          description: Why delivery has failed so far. Delivery is retried as long as the state is "waiting".
           type: string
         state:
-          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: the mail server rejected it permanently."
+          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: permanently rejected by the mail server."
           enum:
             - waiting
             - taken
@@ -3414,7 +3414,7 @@ components:
           description: Parse and lint the document without saving anything.
           type: boolean
         text:
-          description: A YAML or JSON document with an order, a cutover, or both. The document's zone key sets the time zone for local times.
+          description: A YAML or JSON document with an order, a cutover, or both. The document's "zone" key sets the time zone for local times.
           maxLength: 4194304
           minLength: 1
           type: string
@@ -3437,7 +3437,7 @@ components:
         order:
           $ref: "#/components/schemas/Order"
         result:
-          description: The result. A value of reopened means that a canceled or settled cutover was planned again with no other changes.
+          description: The result. The value "reopened" means that a canceled or settled cutover was planned again with no other changes.
           enum:
             - created
             - updated
@@ -3463,11 +3463,11 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: When the operator responded or proposed the release.
+          description: When the operator responded to the request or proposed releasing the numbers.
           format: date-time
           type: string
         by:
-          description: The operator who responded or proposed the release.
+          description: The operator who responded to the request or proposed releasing the numbers.
           type: string
         carrier:
           description: The carrier that currently serves the numbers and received the port-out request.
@@ -3541,7 +3541,7 @@ components:
             - lsr
           type: string
         result:
-          description: Whether the submitted value matches the customer record. Applies to name, zip, account_number and pin. A value of not_checked means that the PIN on file changed after the request arrived.
+          description: Whether the submitted value matches the customer record. Applies only to the name, ZIP code, account number and PIN. The value "not_checked" means that the PIN on file changed after the request arrived.
           enum:
             - match
             - mismatch
@@ -3601,7 +3601,7 @@ components:
       additionalProperties: false
       properties:
         customer_assignment:
-          description: The customer that owns the numbers. If they do not all belong to one customer, this is omitted and nothing is compared.
+          description: The customer that owns the numbers. Omitted unless one customer owns them all. If omitted, the request is not compared with a record.
           type: string
         fields:
           items:
@@ -3712,7 +3712,7 @@ components:
         action:
           type: string
         approved_before_by:
-          description: The previous approver. Set only if the proposal has changed since it was approved.
+          description: The previous approver. Present only if the proposal has changed since it was approved.
           type: string
         arms:
           description: Whether the action also arms the cutover.
@@ -3771,7 +3771,7 @@ components:
           description: "Where the numbers will be routed: legacy or speakops."
           type: string
         warnings:
-          description: Lint warnings that must be accepted to request approval.
+          description: The lint warnings that you must accept before you can request approval.
           items:
             $ref: "#/components/schemas/Finding"
           type:
@@ -3822,7 +3822,7 @@ components:
             - Forbidden
           type: string
         type:
-          description: A URI that identifies the error type. It ends with the because value.
+          description: A URI that identifies the error type. It ends with the value of the "because" field.
           examples:
             - tag:speakops.com,2026:sipedge:wrong_role
           format: uri
@@ -3840,7 +3840,7 @@ components:
         action:
           type: string
         approved_before_by:
-          description: The previous approver. Set only if the proposal has changed since it was approved.
+          description: The previous approver. Present only if the proposal has changed since it was approved.
           type: string
         changed_since:
           description: What has changed since the last approval.
@@ -3930,7 +3930,7 @@ components:
           description: Simulate a PSAP callback from a trunk with trust.psap_callback.
           type: boolean
         trunk:
-          description: The inbound trunk. If omitted, SIP response codes come from the generic trunk profile. The routing decision is not affected.
+          description: The inbound trunk. If omitted, the routing decision is the same, but SIP response codes come from the generic trunk profile.
           maxLength: 128
           type: string
       required:
@@ -3974,7 +3974,7 @@ components:
       additionalProperties: false
       properties:
         absent:
-          description: Deletions skipped because the record does not exist.
+          description: How many deletions were skipped because the record does not exist.
           format: int64
           type: integer
         created:
@@ -3987,7 +3987,7 @@ components:
           description: True if more lost records remain. Repeat the request to write them.
           type: boolean
         overruled:
-          description: Records skipped because Redis has a newer version.
+          description: How many records were skipped because Redis has a newer version.
           format: int64
           type: integer
         updated:
@@ -4009,7 +4009,7 @@ components:
             - table_age
           type: string
         detail:
-          description: A human-readable explanation. The viewer role is required to see details that may include host names.
+          description: A human-readable explanation. Details that might include host names are shown only to users with at least the viewer role.
           type: string
       required:
         - because
@@ -4027,7 +4027,7 @@ components:
             $ref: "#/components/schemas/FieldChange"
           type: array
         outcome:
-          description: The type of change. A value of unrecorded means that the change was made by an earlier release or its history entry has expired.
+          description: The type of change. The value "unrecorded" means that an earlier version of sipedge made the change, or that its history entry has expired.
           enum:
             - created
             - updated
@@ -4074,7 +4074,7 @@ components:
       additionalProperties: false
       properties:
         reason:
-          description: A rejection reason that the carrier accepts. The order lists the valid reasons.
+          description: A rejection reason that the carrier accepts. The valid reasons are listed in the order's port_out.reasons field.
           examples:
             - pin_wrong
           maxLength: 64
@@ -4145,7 +4145,7 @@ components:
             - array
             - "null"
         right:
-          description: How many routing decisions matched the plan. Each number is checked at the flip time and one second before and after it.
+          description: "How many routing decisions matched the plan. Each number is checked three times: one second before the flip, at the flip, and one second after."
           format: int64
           type: integer
         wrong:
@@ -4218,7 +4218,7 @@ components:
         committed:
           description: The fleet's cutover schedule at the time of the backup.
         generation:
-          description: A counter that increases when Redis restarts or fails over, as recorded in the backup.
+          description: The value, at the time of the backup, of a counter that increases whenever Redis restarts or fails over.
           format: int64
           minimum: 0
           type: integer
@@ -4253,7 +4253,7 @@ components:
       additionalProperties: false
       properties:
         kept:
-          description: Documents skipped because their ID already exists in Redis.
+          description: How many documents were skipped because their IDs already exist in Redis.
           format: int64
           type: integer
         written:
@@ -4285,12 +4285,12 @@ components:
       additionalProperties: false
       properties:
         differ:
-          description: Skipped records whose current routing_authority differs from the value in the backup.
+          description: The number records that were skipped and whose current routing_authority differs from the value in the backup.
           items:
             $ref: "#/components/schemas/DifferentSide"
           type: array
         kept:
-          description: Records skipped because Redis or this edge has a newer version.
+          description: How many number records were skipped because Redis or this edge has a newer version.
           format: int64
           type: integer
         written:
@@ -4419,7 +4419,7 @@ components:
           maxLength: 256
           type: string
         due:
-          description: "Select items due on this date in their own time zone: today, tomorrow or YYYY-MM-DD."
+          description: "Select items that are due on this date: \"today\", \"tomorrow\" or YYYY-MM-DD. Each item's own time zone is used."
           examples:
             - "2026-03-03"
           maxLength: 10
@@ -4448,7 +4448,7 @@ components:
             - forwarding
           type: string
         state:
-          description: The state of the service. If waived, the operator accepts responsibility and must give a reason in the detail field.
+          description: The service's state. With 'waived', the operator accepts responsibility and must give a reason in the detail field.
           enum:
             - open
             - ordered
@@ -4495,7 +4495,7 @@ components:
           format: int64
           type: integer
         dark:
-          description: Why calls to this side are failing. Omitted while calls succeed.
+          description: Why calls to this side (legacy or SpeakOps) are failing. Omitted while calls succeed.
           type: string
         failed:
           format: int64
@@ -4539,7 +4539,7 @@ components:
           description: Whether the call stayed within the gaining provider's network.
           type: boolean
         originator:
-          description: The network that originated the call. Required for every kind except provider_webhook.
+          description: The network that originated the call. Required unless the "kind" field is "provider_webhook".
           maxLength: 256
           type: string
         public_number:
@@ -4609,7 +4609,7 @@ components:
             - array
             - "null"
         clock_error_seconds:
-          description: The maximum difference, in either direction, between the Redis clock and this edge's estimate of it.
+          description: "The clock uncertainty: the most that this edge's estimate of the Redis clock can be ahead or behind."
           format: double
           type: number
         config:
@@ -4659,7 +4659,7 @@ components:
           minimum: 0
           type: integer
         records_error:
-          description: Why call records cannot currently be written.
+          description: Why the edge currently cannot write call records (CDRs).
           type: string
         records_lost:
           format: int64
@@ -4699,7 +4699,7 @@ components:
           description: The operator who created or revoked the link. Omitted if the link was created automatically.
           type: string
         state:
-          description: "The state of the link. off: customers.status_page.url is not set. none: the link will be created when the first message is sent."
+          description: "The link state: \"off\" if customers.status_page.url is not set, or \"none\" until the first message creates the link."
           enum:
             - "off"
             - none
@@ -4763,7 +4763,7 @@ components:
       additionalProperties: false
       properties:
         at:
-          description: "When to switch. Default: as soon as the cutover is armed."
+          description: "When to change the routing. Default: as soon as the cutover is armed."
           examples:
             - 22:00 America/Chicago
           maxLength: 100
@@ -4820,7 +4820,7 @@ components:
         public_number:
           type: string
         routing_authority:
-          description: The side that received the call. Omitted unless the test trunk has trust.diagnostics enabled.
+          description: The side (legacy or SpeakOps) that received the call. Omitted unless the test trunk has trust.diagnostics enabled.
           type: string
         setup_ms:
           description: The time from the INVITE to the final response, in milliseconds.
@@ -4886,7 +4886,7 @@ components:
       additionalProperties: false
       properties:
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -4931,7 +4931,7 @@ components:
             $ref: "#/components/schemas/ViewLink"
           type: array
         next:
-          description: Pass this value as the after parameter to get the next page. Omitted on the last page.
+          description: Pass this value as the "after" parameter to get the next page. Omitted on the last page.
           type: string
         total:
           description: The total number of matching items across all pages. Included only in paginated responses.
@@ -4945,13 +4945,13 @@ components:
       properties:
         after:
           $ref: "#/components/schemas/WatchedCalls"
-          description: Statistics for customer calls on the new side since the flip.
+          description: Statistics for customer calls since the flip, on the side that the numbers moved to.
         because:
           description: Why the automatic rollback did not happen.
           type: string
         before:
           $ref: "#/components/schemas/WatchedCalls"
-          description: Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If there were fewer than 20 calls, the two hours before the flip are also included.
+          description: Baseline statistics for customer calls before the flip, taken from the same weekday and hours in the previous four weeks. If those periods had fewer than 20 calls, the two hours before the flip are also included.
         finding:
           description: "The monitoring result. worse: customer calls fail more often than before the flip. one_edge: test calls fail on some edges. broken: test calls fail on most edges. not_everywhere: test calls placed through a carrier do not reach the edges."
           enum:
@@ -4970,7 +4970,7 @@ components:
           description: True if monitoring has ended, so the result may be out of date.
           type: boolean
         rollback:
-          description: "The auto-rollback state. allowed: not started. acts: running. acted: done. Omitted unless the plan sets rollback.auto."
+          description: "The state of the automatic rollback: \"allowed\" (not started), \"acts\" (running), \"acted\" (done) or \"failed\". Omitted unless the plan sets rollback.auto."
           enum:
             - allowed
             - acts
@@ -4990,7 +4990,7 @@ components:
             - array
             - "null"
         unsure:
-          description: True if some recent calls failed, but too few to be conclusive. In that case, the finding field never has the value works.
+          description: True if some recent calls failed, but too few to be conclusive. In that case, the "finding" field is never "works".
           type: boolean
         until:
           description: When monitoring ends.
@@ -5067,7 +5067,7 @@ components:
       scheme: bearer
       type: http
 info:
-  description: "Monitor and manage an edge, its numbers, port orders and cutovers. Errors are returned as application/problem+json (RFC 9457): the because field is a stable error code, and the detail field explains how to fix the error."
+  description: "Monitor and manage an edge, its numbers, port orders and cutovers. Errors are returned as application/problem+json (RFC 9457): the \"because\" field is a stable error code, and the \"detail\" field explains how to fix the error."
   title: sipedge admin API
   version: dev
 openapi: 3.1.0
@@ -5179,10 +5179,10 @@ paths:
         - backup
   /v1/batches:
     post:
-      description: Each cutover is checked and reported separately. All routing changes are applied atomically. Approving requires the approver role.
+      description: Each cutover is checked separately and has its own result. The routing changes of all cutovers that pass are then applied in one atomic step. Approving requires the approver role.
       operationId: run-batch
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -5385,12 +5385,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: The side that calls were routed to. Use none for calls that the edge rejected.
+        - description: Where the calls were routed. Use "none" to select calls that the edge rejected.
           explode: false
           in: query
           name: routing_authority
           schema:
-            description: The side that calls were routed to. Use none for calls that the edge rejected.
+            description: Where the calls were routed. Use "none" to select calls that the edge rejected.
             enum:
               - legacy
               - speakops
@@ -5482,12 +5482,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
       responses:
@@ -5535,7 +5535,7 @@ paths:
         - calls
   /v1/calls/live:
     get:
-      description: For each final response, the stream sends a call event that contains a Call object. A gap event reports how many calls were skipped because the client could not keep up.
+      description: For each final response, the stream sends an event named "call" that contains a Call object. An event named "gap" reports how many calls were skipped because the client could not keep up.
       operationId: follow-calls
       parameters:
         - description: "The public number or caller ID: a full number starting with +, or its last digits."
@@ -5566,12 +5566,12 @@ paths:
           schema:
             maxLength: 128
             type: string
-        - description: The side that calls were routed to. Use none for calls that the edge rejected.
+        - description: Where the calls were routed. Use "none" to select calls that the edge rejected.
           explode: false
           in: query
           name: routing_authority
           schema:
-            description: The side that calls were routed to. Use none for calls that the edge rejected.
+            description: Where the calls were routed. Use "none" to select calls that the edge rejected.
             enum:
               - legacy
               - speakops
@@ -5697,7 +5697,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: Stream calls as server-sent events
+      summary: Stream call results as server-sent events
       tags:
         - calls
   /v1/calls/{call}/ladder:
@@ -5946,7 +5946,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Check the credentials, order parsing and webhook setup of carrier accounts (read-only)
+      summary: Check each carrier account's credentials and webhook setup, and whether its orders can be parsed (read-only)
       tags:
         - orders
   /v1/carriers/orders:
@@ -5965,20 +5965,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -6093,7 +6093,7 @@ paths:
     post:
       operationId: init-chain
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6225,7 +6225,7 @@ paths:
     patch:
       operationId: set-customer-account
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6317,20 +6317,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -6451,7 +6451,7 @@ paths:
     post:
       operationId: acknowledge-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6535,10 +6535,10 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/activate:
     post:
-      description: Requires a cutover in on_evidence mode and an order imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged.
+      description: Requires a cutover whose mode is "on_evidence" and an order imported from the carrier. The cutover flips automatically when the carrier reports a number as active. If the carrier declines or does not respond, routing is unchanged and operators are paged.
       operationId: activate-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6625,7 +6625,7 @@ paths:
       description: Requires the approver role. Authors cannot approve their own plans. An approval can be used only once. It becomes invalid when it expires or when the plan is edited. A rollback can be approved before the flip.
       operationId: approve-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6704,7 +6704,7 @@ paths:
       security:
         - token:
             - approver
-      summary: Approve arming or rolling back a cutover
+      summary: Approve the arming or rollback of a cutover
       tags:
         - cutovers
   /v1/cutovers/{cutover}/arm:
@@ -6712,7 +6712,7 @@ paths:
       description: Requires approval from a second person. The cutover is armed once every active edge has saved it.
       operationId: arm-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6816,12 +6816,12 @@ paths:
             description: "Return only calls routed at or after this time. Default: all stored calls."
             format: date-time
             type: string
-        - description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since.
+        - description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with the "since" parameter.
           explode: false
           in: query
           name: cursor
           schema:
-            description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with since.
+            description: The cursor from an earlier response. Only changes since that response are returned. Cannot be combined with the "since" parameter.
             maxLength: 64
             type: string
       responses:
@@ -6871,7 +6871,7 @@ paths:
     post:
       operationId: cancel-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -6958,7 +6958,7 @@ paths:
       description: Only a cutover that has never changed routing can be deleted. Its order is not affected.
       operationId: delete-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7044,7 +7044,7 @@ paths:
     post:
       operationId: flip-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7130,7 +7130,7 @@ paths:
     post:
       operationId: make-link
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7203,7 +7203,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Create a link for viewing a cutover without a token, valid for up to 12 hours
+      summary: Create a view-only link to a cutover that needs no token and is valid for up to 12 hours
       tags:
         - links
   /v1/cutovers/{cutover}/lint:
@@ -7278,7 +7278,7 @@ paths:
     post:
       operationId: move-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7386,20 +7386,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -7449,14 +7449,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: List the networks that call a cutover's numbers, including those that still route through the losing provider
+      summary: List the networks that originate calls to a cutover's numbers, including those that still route through the losing provider
       tags:
         - cutovers
   /v1/cutovers/{cutover}/notes:
     post:
       operationId: note-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7563,12 +7563,12 @@ paths:
               - flip
               - rollback
             type: string
-        - description: "The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."
+        - description: "The new flip time for the \"move\" action: an RFC 3339 timestamp, or a local time and time zone."
           explode: false
           in: query
           name: at
           schema:
-            description: "The new flip time for the move action: an RFC 3339 timestamp, or a local time and time zone."
+            description: "The new flip time for the \"move\" action: an RFC 3339 timestamp, or a local time and time zone."
             maxLength: 100
             type: string
       responses:
@@ -7696,10 +7696,10 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/rehearse:
     post:
-      description: Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places a test call to each side. A cutover must pass a rehearsal before it can be approved for arming.
+      description: Lints the cutover, checks the routing of every number on every edge, probes the gateways, and places test calls to both legacy and SpeakOps. A cutover must pass a rehearsal before it can be approved for arming.
       operationId: rehearse-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7777,10 +7777,10 @@ paths:
         - cutovers
   /v1/cutovers/{cutover}/rollback:
     post:
-      description: Routes the numbers back to the old side. Requires approval from a second person.
+      description: Routes the numbers back to where they were before the flip. Requires approval from a second person.
       operationId: rollback-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7867,7 +7867,7 @@ paths:
       description: Intended for provider webhooks and call monitoring tools. Give each sender its own token with the operator role. If a submission is not accepted, the response explains why.
       operationId: signal-cutover
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -7946,7 +7946,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Submit evidence of a port to an on_evidence cutover
+      summary: Submit evidence of a port for a cutover whose mode is "on_evidence"
       tags:
         - cutovers
   /v1/edges:
@@ -7965,20 +7965,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8033,10 +8033,10 @@ paths:
         - fleet
   /v1/edges/{edge}/declare-off:
     post:
-      description: "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to confirm that the edge has stopped. This cannot be undone: if the edge returns, it joins with a new identity."
+      description: "Cutovers cannot be armed, canceled or rolled back while an edge is unreachable, because that edge might still be handling calls. Use this operation to declare that the edge has stopped and to remove it from the fleet. The removal cannot be undone: if the edge returns, it joins with a new identity."
       operationId: declare-off
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8134,20 +8134,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8191,14 +8191,14 @@ paths:
       security:
         - token:
             - viewer
-      summary: List the emergency switches in effect on this edge
+      summary: List the emergency routing changes (emergency switches) in effect on this edge
       tags:
         - fleet
     post:
-      description: The edge applies the emergency switch and forwards it directly to its peers. The change is not atomic, so check the response for edges that were not reached.
+      description: The edge applies the emergency routing change and sends it directly to the other edges. The change is not atomic, so check the response for edges that were not reached.
       operationId: start-emergency-switch
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8269,7 +8269,7 @@ paths:
     post:
       operationId: end-emergency-switch
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -8333,12 +8333,12 @@ paths:
       security:
         - token:
             - operator
-      summary: End an emergency switch early for the specified numbers
+      summary: End emergency routing early for the specified numbers
       tags:
         - fleet
   /v1/events:
     get:
-      description: Each message has an id, an event name that matches its kind, and an Event object as its data. A gap event means that events were missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. The stream closes when tokens change or the edge stops. To resume, reconnect with Last-Event-ID.
+      description: Each message has an id, an event name that matches its kind, and an Event object as its data. An event named "gap" means that events were missed and that the client should reload its state. An idle stream sends a keepalive comment every 15 seconds. The stream closes when the configured API tokens change or the edge stops. To resume, reconnect with Last-Event-ID.
       operationId: stream-events
       parameters:
         - description: "Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."
@@ -8347,12 +8347,12 @@ paths:
           schema:
             description: "Resume after this event ID. Send 0 to receive all buffered events. Default: only new events."
             type: string
-        - description: Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed.
+        - description: Return only events whose kind starts with this prefix. For example, the prefix "cutover" matches "cutover.armed".
           explode: true
           in: query
           name: kind
           schema:
-            description: Return only events whose kind starts with this prefix. For example, the prefix cutover matches cutover.armed.
+            description: Return only events whose kind starts with this prefix. For example, the prefix "cutover" matches "cutover.armed".
             items:
               type: string
             maxItems: 16
@@ -8577,20 +8577,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8781,20 +8781,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8857,20 +8857,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -8927,7 +8927,7 @@ paths:
     delete:
       operationId: withdraw-link
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9038,7 +9038,7 @@ paths:
     put:
       operationId: set-log-level
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9101,7 +9101,7 @@ paths:
         - log
   /v1/lookups:
     post:
-      description: Requires the operator role because lookups are billed. If a source fails, the status is unknown. No records are changed.
+      description: Requires the operator role because lookups are billed. If a lookup source fails, the number's status is reported as "unknown". Lookups do not change number records.
       operationId: look-up-numbers
       requestBody:
         content:
@@ -9180,12 +9180,12 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
         - explode: false
@@ -9237,7 +9237,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: List records that Redis has lost but this edge still serves
+      summary: List the number records that Redis has lost but that this edge still uses
       tags:
         - numbers
   /v1/lost-numbers/reapply:
@@ -9245,7 +9245,7 @@ paths:
       description: Requires an edge with redis.writer configured. It is safe to repeat this operation or run it on multiple edges.
       operationId: reapply-lost-numbers
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9316,20 +9316,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -9379,19 +9379,19 @@ paths:
       security:
         - token:
             - viewer
-      summary: List number record changes awaiting approval
+      summary: List the changes to number records that are awaiting approval
       tags:
         - numbers
   /v1/numbers:
     get:
       operationId: list-numbers
       parameters:
-        - description: Start after this number. Use the value that the previous response returned as next.
+        - description: Start after this number. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: Start after this number. Use the value that the previous response returned as next.
+            description: Start after this number. Use the value of the "next" field in the previous response.
             maxLength: 32
             type: string
         - explode: false
@@ -9501,7 +9501,7 @@ paths:
     delete:
       operationId: delete-number
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9606,13 +9606,13 @@ paths:
               - "+12025550143"
             maxLength: 32
             type: string
-        - description: Where to read the record from. Use table for this edge's in-memory copy, or store for Redis.
+        - description: Where to read the record from. Use "table" for this edge's in-memory copy, or "store" for Redis.
           explode: false
           in: query
           name: from
           schema:
             default: table
-            description: Where to read the record from. Use table for this edge's in-memory copy, or store for Redis.
+            description: Where to read the record from. Use "table" for this edge's in-memory copy, or "store" for Redis.
             enum:
               - table
               - store
@@ -9673,10 +9673,10 @@ paths:
       tags:
         - numbers
     patch:
-      description: Without If-Match, the edge reads the current record and updates it. If another client changes the record in between, nothing is written and the response is 409. Requires an edge with redis.writer configured.
+      description: Without If-Match, the edge reads the current record and updates it. If another client changes the record between those two steps, nothing is written and the response is 409. Requires an edge with redis.writer configured.
       operationId: set-number
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9905,7 +9905,7 @@ paths:
     delete:
       operationId: withdraw-number-change
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -9985,7 +9985,7 @@ paths:
     post:
       operationId: request-number-change
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10059,14 +10059,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Request approval for a number record change after set-number returns approval_required
+      summary: Request approval to change a number record when the set-number operation returns the error "approval_required"
       tags:
         - numbers
   /v1/numbers/{number}/request/approve:
     post:
       operationId: approve-number-change
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10160,7 +10160,7 @@ paths:
       description: Places a real call through one of this edge's listeners, using the trunk specified by cutover.test_trunk. The call rings the number's actual destination.
       operationId: test-number
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10228,7 +10228,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Place a test call and report which side answered and whether there was audio
+      summary: Place a test call and report whether legacy or SpeakOps answered and whether there was audio
       tags:
         - numbers
   /v1/offenders:
@@ -10247,20 +10247,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -10304,7 +10304,7 @@ paths:
       security:
         - token:
             - viewer
-      summary: List the 100 busiest unknown sources of dropped traffic, plus any that recently attempted a call
+      summary: "List unknown sources whose traffic was dropped: the 100 busiest, plus others that recently attempted a call"
       tags:
         - limits
   /v1/orders:
@@ -10323,20 +10323,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer
@@ -10396,7 +10396,7 @@ paths:
       description: Imports the numbers, providers, FOC date and any rejection reasons. If the order has an FOC date, a cutover is also planned and linted. Importing the same order again updates it.
       operationId: import-order
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10542,7 +10542,7 @@ paths:
       description: Only an order that has never changed routing can be deleted. Number records are not affected, and the journal keeps the order's history.
       operationId: delete-order
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10629,7 +10629,7 @@ paths:
       description: Omitted fields are unchanged. Timestamps and author names are set by the edge.
       operationId: add-order-details
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10716,7 +10716,7 @@ paths:
       description: If the event suspends the port, the order's armed cutover is canceled first. The order shows the cancellation as pending until every edge has confirmed it.
       operationId: tell-order
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -10918,7 +10918,7 @@ paths:
       description: The message is queued for the order's current contact. If it is already queued, it is retried immediately.
       operationId: resend-message
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11005,7 +11005,7 @@ paths:
       description: Creates the order if it does not exist. Operators are notified immediately, twice before the deadline, and once after it.
       operationId: ask-port-out
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11085,7 +11085,7 @@ paths:
     post:
       operationId: refuse-port-out
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11169,10 +11169,10 @@ paths:
         - orders
   /v1/orders/{order}/release:
     post:
-      description: If the two-person rule is on, one person proposes the release and another confirms it. At least one of the two must have the approver role.
+      description: If approval by a second person is required, one person proposes releasing the numbers and another confirms. At least one of the two must have the approver role.
       operationId: release-port-out
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11332,7 +11332,7 @@ paths:
       description: Any earlier link stops working immediately.
       operationId: replace-status-link
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11410,10 +11410,10 @@ paths:
         - orders
   /v1/orders/{order}/status-link/revoke:
     post:
-      description: Messages omit the link until a new link is created.
+      description: Messages to the customer do not include a link until a new one is created.
       operationId: revoke-status-link
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11491,10 +11491,10 @@ paths:
         - orders
   /v1/plans:
     post:
-      description: Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited; move or cancel it instead.
+      description: Updating an existing order or cutover invalidates its approvals. An armed cutover cannot be edited. Instead, move it to a different time or cancel it.
       operationId: plan
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11676,7 +11676,7 @@ paths:
     post:
       operationId: reload
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11735,7 +11735,7 @@ paths:
     post:
       operationId: restore-chain
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11806,7 +11806,7 @@ paths:
     post:
       operationId: restore-documents
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11877,7 +11877,7 @@ paths:
     post:
       operationId: restore-history
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -11941,14 +11941,14 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore number record history; only entries older than those in Redis are added
+      summary: Restore the change history of number records, adding only entries older than those in Redis
       tags:
         - backup
   /v1/restore/journal:
     post:
       operationId: restore-journal
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -12019,7 +12019,7 @@ paths:
     post:
       operationId: restore-numbers
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -12083,7 +12083,7 @@ paths:
       security:
         - token:
             - operator
-      summary: Restore number records from a backup, keeping newer ones
+      summary: Restore number records from a backup without overwriting newer records
       tags:
         - backup
   /v1/restore/plan:
@@ -12192,10 +12192,10 @@ paths:
         - status
   /v1/switches:
     post:
-      description: To arm the resulting cutover, run a batch with action set to request. Nothing is saved if lint finds an error.
+      description: To arm the resulting cutover, run a batch with the "request" action. If lint finds an error, the cutover is not saved.
       operationId: plan-switch
       parameters:
-        - description: A unique key that makes the request safe to retry. A repeated request with the same key is not run again and returns the original response. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
+        - description: A unique key that makes the request safe to retry. If a request is repeated with the same key, the edge returns the original response instead of running the request again. Keys expire after 24 hours or when the edge restarts. Reusing a key for a different request returns 422.
           in: header
           name: Idempotency-Key
           schema:
@@ -12278,20 +12278,20 @@ paths:
             type:
               - array
               - "null"
-        - description: The pagination cursor. Use the value that the previous response returned as next.
+        - description: The pagination cursor. Use the value of the "next" field in the previous response.
           explode: false
           in: query
           name: after
           schema:
-            description: The pagination cursor. Use the value that the previous response returned as next.
+            description: The pagination cursor. Use the value of the "next" field in the previous response.
             maxLength: 1024
             type: string
-        - description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+        - description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
           explode: false
           in: query
           name: limit
           schema:
-            description: "The page size. Default: all items. If limit or after is set, items are sorted by ID."
+            description: "The page size. Default: all items. If the \"limit\" or \"after\" parameter is set, items are sorted by ID."
             format: int64
             minimum: 0
             type: integer

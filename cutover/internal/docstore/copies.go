@@ -202,7 +202,7 @@ func (c *copier) encode(ctx context.Context, batch Batch, cp checkpoint) ([]byte
 		return nil, err
 	}
 	if now.Next.Generation != cp.Position.Generation {
-		return nil, errors.New("Redis was restarted or replaced while documents were being copied")
+		return nil, errors.New("cannot copy documents because Redis was restarted or replaced")
 	}
 	var lines bytes.Buffer
 	enc := json.NewEncoder(&lines)
