@@ -10,32 +10,9 @@ import (
 	"testing"
 
 	"github.com/alicebob/miniredis/v2"
-	"golang.org/x/sys/unix"
-)
 
-// terminal is both ends of a pseudoterminal: what a person sees, and what a
-// program writes to.
-func terminal(t *testing.T) (screen, tty *os.File) {
-	t.Helper()
-	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = screen.Close() })
-	if err := unix.IoctlSetPointerInt(int(screen.Fd()), unix.TIOCSPTLCK, 0); err != nil {
-		t.Fatal(err)
-	}
-	number, err := unix.IoctlGetInt(int(screen.Fd()), unix.TIOCGPTN)
-	if err != nil {
-		t.Fatal(err)
-	}
-	tty, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = tty.Close() })
-	return screen, tty
-}
+	"github.com/speakops/sipedge/integration/testenv"
+)
 
 // imported imports a file with its errors going to a file, which may be a terminal.
 func imported(t *testing.T, errs *os.File, path string) {
@@ -58,7 +35,7 @@ func TestImportShowsItsProgressOnATerminalOnly(t *testing.T) {
 	}
 	path := file(t, "n.csv", text.String())
 
-	screen, tty := terminal(t)
+	screen, tty := testenv.Terminal(t)
 	seen := make(chan string)
 	go func() {
 		all, _ := io.ReadAll(screen) // ends with an error when the other end is closed

@@ -1,3 +1,5 @@
+//go:build linux
+
 package manual
 
 import (
@@ -12,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/speakops/sipedge/integration/testenv"
 
 	"github.com/speakops/sipedge/integration/internal/lab"
 )
@@ -60,13 +64,7 @@ func (s *site) begin(line string) *job {
 
 // openTerminal returns both ends of a pseudoterminal. cutoverctl prompts only on a terminal.
 func (s *site) openTerminal() (keyboard, terminal *os.File) {
-	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	s.check(err)
-	s.check(unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
-	n, err := unix.IoctlGetUint32(int(keyboard.Fd()), unix.TIOCGPTN)
-	s.check(err)
-	terminal, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|unix.O_NOCTTY, 0)
-	s.check(err)
+	keyboard, terminal = testenv.Terminal(s.t)
 	s.check(unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 50, Col: 120}))
 	return keyboard, terminal
 }

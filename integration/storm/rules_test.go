@@ -1,7 +1,6 @@
 package storm
 
 import (
-	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -141,7 +140,7 @@ func (one *trial) search(t *testing.T, most int, tell bool) {
 				continue
 			}
 		}
-		t.Log(fmt.Sprintf("%s: red at seed %d, the %dth (%v): %.300s", one.name, seed, try+1, time.Since(began).Round(time.Millisecond), fault))
+		t.Logf("%s: red at seed %d, the %dth (%v): %.300s", one.name, seed, try+1, time.Since(began).Round(time.Millisecond), fault)
 		return
 	}
 	t.Errorf("nobody notices in %d evenings; %s", evenings, figures.String())

@@ -54,7 +54,7 @@ func newProbe(s *Site, rate float64) (*probe, error) {
 	}
 	raw, err := conn.SyscallConn()
 	if err == nil {
-		err2 := raw.Control(func(fd uintptr) { err = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_TIMESTAMPNS, 1) })
+		err2 := raw.Control(func(fd uintptr) { err = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_TIMESTAMP, 1) })
 		if err == nil {
 			err = err2
 		}
@@ -109,9 +109,9 @@ func stamped(control []byte) time.Time {
 		return time.Time{}
 	}
 	for _, m := range all {
-		if m.Header.Level == unix.SOL_SOCKET && m.Header.Type == unix.SO_TIMESTAMPNS && len(m.Data) >= 16 {
+		if m.Header.Level == unix.SOL_SOCKET && m.Header.Type == unix.SO_TIMESTAMP && len(m.Data) >= 16 {
 			sec := int64(le(m.Data[:8]))
-			return time.Unix(sec, int64(le(m.Data[8:16])))
+			return time.Unix(sec, int64(le(m.Data[8:12]))*int64(time.Microsecond))
 		}
 	}
 	return time.Time{}
