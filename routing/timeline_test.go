@@ -171,7 +171,7 @@ func TestNextStepAhead(t *testing.T) {
 
 func TestTimelinesAscend(t *testing.T) {
 	_, err := NewTimeline(1, Legacy, Turn{noon, SpeakOps}, Turn{noon, Legacy})
-	if err == nil || !strings.Contains(err.Error(), "turn 2") {
+	if err == nil || !strings.Contains(err.Error(), "step 2") {
 		t.Errorf("two steps at one instant: %v", err)
 	}
 	line, err := NewTimeline(1, Legacy, Turn{noon, Legacy}, Turn{noon.Add(1), SpeakOps})

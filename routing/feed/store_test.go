@@ -204,7 +204,7 @@ func TestAuthorityOfAnExistingNumberIsNotEdited(t *testing.T) {
 		if !errors.As(err, &refused) || refused.Has != "legacy" || refused.Asked != "speakops" {
 			t.Fatalf("%v", err)
 		}
-		if !strings.Contains(err.Error(), "cutoverctl flip") {
+		if !strings.Contains(err.Error(), "cutoverctl switch") {
 			t.Fatalf("does not say what to do: %v", err)
 		}
 	})

@@ -121,7 +121,7 @@ func TestNumbersAreWrittenOverWhatWasRead(t *testing.T) {
 	step("more fields", set(`"customer_assignment":"cust-9"`, "If-Match", `"`+old+`"`), 200, "", `"outcome":"updated"`)
 	step("someone was faster", set(`"customer_assignment":"cust-8"`, "If-Match", old), 412, "conflict", "reload the record and retry")
 	step("the same again", set(`"customer_assignment":"cust-9"`), 200, "", `"outcome":"unchanged"`)
-	step("an authority", set(`"routing_authority":"speakops"`), 422, "authority_not_editable", "cutoverctl flip")
+	step("an authority", set(`"routing_authority":"speakops"`), 422, "authority_not_editable", "cutoverctl switch")
 	step("no such field", set(`"lnr":"1"`), 422, "invalid", "lnr")
 	step("no such state", set(`"porting_state":"gone"`), 422, "invalid", "body.fields.porting_state")
 	step("a state out of order", set(`"porting_state":"ported"`), 422, "invalid", "porting_state cannot change")

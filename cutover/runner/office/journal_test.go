@@ -25,7 +25,7 @@ func TestAPlanDoesNotChangeWhatTheWorldSaid(t *testing.T) {
 "losing_provider":"north","gaining_provider":"speakops","customer_assignment":"cust-1","foc":{"version":"3","due":"2031-03-03T10:00"}}}`
 	_, err := h.Plan(t.Context(), anna, admin.PlanFile{Text: text})
 	var p *admin.Problem
-	if !errors.As(err, &p) || p.Status != http.StatusConflict || !strings.Contains(p.Detail, "a different foc") || !strings.Contains(p.Detail, "foc_received") {
+	if !errors.As(err, &p) || p.Status != http.StatusConflict || !strings.Contains(p.Detail, "the foc value in the file differs") || !strings.Contains(p.Detail, "foc_received") {
 		t.Fatalf("%v", err)
 	}
 	if got := h.order().FOC; got.Version != "2" || !got.Due.Same(before) {

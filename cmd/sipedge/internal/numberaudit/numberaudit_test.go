@@ -64,7 +64,7 @@ func TestBatchOfAKilledProcessIsJournaled(t *testing.T) {
 	if n, ok := c.abandon(began.Add(time.Minute)); ok {
 		t.Errorf("a running batch is journaled as %+v", n)
 	}
-	if n, _ := c.abandon(began.Add(time.Hour)); !strings.Contains(n.Detail, "no result") || !strings.Contains(n.Detail, `"sha256":"abc"`) || len(c.Open) != 0 {
+	if n, _ := c.abandon(began.Add(time.Hour)); !strings.Contains(n.Detail, "did not report a result") || !strings.Contains(n.Detail, `"sha256":"abc"`) || len(c.Open) != 0 {
 		t.Errorf("journaled as %+v; still open: %v", n, c.Open)
 	}
 }
