@@ -50,7 +50,7 @@ type Config struct {
 
 const (
 	feedInterval  = 100 * time.Millisecond // between checks for changes by other edges
-	fleetInterval = time.Second            // between checks for edges that do not index
+	fleetInterval = 2 * time.Second        // between checks for edges that do not index
 	auditInterval = time.Hour              // between reindexes that find edits made outside the service
 	syncTimeout   = 2 * time.Second
 )

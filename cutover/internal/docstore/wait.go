@@ -58,12 +58,13 @@ func (t *topics) publish(name string) {
 	}
 }
 
-// Poll calls done at intervals until it returns true, and reports whether it did before the timeout.
+// Poll calls done until it returns true, and reports whether it did before the timeout. The delay
+// between calls grows to interval, so that a short wait is not rounded up to it.
 func Poll(ctx context.Context, timeout, interval time.Duration, done func(context.Context) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	for !done(ctx) {
-		if !Sleep(ctx, interval) {
+	for began := time.Now(); !done(ctx); {
+		if !Sleep(ctx, min(interval, 2*time.Millisecond+time.Since(began)/4)) {
 			return false
 		}
 	}

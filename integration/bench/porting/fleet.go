@@ -26,7 +26,7 @@ const (
 	chainKey      = prefix + ":chain:{chain}:"
 	token         = "sipedge_token_of_the_porting_benchmark"
 	timeout       = 10 * time.Minute      // for any one condition
-	retryInterval = 20 * time.Millisecond // also the resolution of latencies
+	retryInterval = 20 * time.Millisecond // at most; the API limits the rate
 )
 
 const edgeConfig = `edge: { id: edge-%[1]d, data_dir: "%[2]s", token_keys: [ "key of 32 bytes for a benchmark." ], drain_timeout: 1s }
@@ -174,12 +174,12 @@ func (f *fleet) close() {
 func retry(ctx context.Context, what string, try func() error) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	for {
+	for began := time.Now(); ; {
 		err := try()
 		if err == nil {
 			return nil
 		}
-		if sleep(ctx, retryInterval) != nil {
+		if sleep(ctx, min(retryInterval, 2*time.Millisecond+time.Since(began)/10)) != nil {
 			return fmt.Errorf("%s: %w", what, err)
 		}
 	}

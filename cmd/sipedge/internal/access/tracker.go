@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"strings"
 	"sync"
+	"time"
 
+	"github.com/speakops/sipedge/cutover"
 	"github.com/speakops/sipedge/cutover/ledger"
 	"github.com/speakops/sipedge/cutover/order"
 )
@@ -16,6 +18,9 @@ const documentKind = "access"
 
 // maxJournalText keeps a journal entry below the ledger's size limit.
 const maxJournalText = 8 << 10
+
+// verifyInterval bounds how long settings that were deleted by hand stay missing.
+const verifyInterval = 10 * time.Second
 
 // Tracker holds the current Settings of an edge. It is safe for concurrent use.
 type Tracker struct {
@@ -27,7 +32,10 @@ type Tracker struct {
 	current *Settings
 	pending []update // oldest first
 
-	published *Settings // owned by Publish
+	// Owned by Publish.
+	published  *Settings
+	generation cutover.Generation // of Redis when it last had the published settings
+	verified   time.Time
 }
 
 type update struct {
@@ -64,14 +72,21 @@ func (t *Tracker) Set(s *Settings, who string) {
 	t.current, t.pending = s, append(t.pending, update{s, who})
 }
 
-// Publish writes pending updates to Redis, and the current settings if Redis has lost them. Calls
-// must not overlap.
-func (t *Tracker) Publish(ctx context.Context) error {
+// Publish writes pending updates to Redis, and the current settings if Redis has lost them.
+// generation is the current one; a restart or failover of Redis changes it. Calls must not overlap.
+func (t *Tracker) Publish(ctx context.Context, generation cutover.Generation) error {
 	t.mu.Lock()
 	pending := t.pending
 	t.mu.Unlock()
 	if len(pending) == 0 {
-		return t.write(ctx, update{settings: t.published})
+		if generation == t.generation && time.Since(t.verified) < verifyInterval {
+			return nil
+		}
+		err := t.write(ctx, update{settings: t.published})
+		if err == nil {
+			t.generation, t.verified = generation, time.Now()
+		}
+		return err
 	}
 	for _, u := range pending {
 		if err := t.write(ctx, u); err != nil {

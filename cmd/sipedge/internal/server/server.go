@@ -186,7 +186,11 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	g.Go(func() error { return ignoreCanceled(numbers.Follow(background)) })
 	g.Go(func() error { return member.runner.Run(background) })
 	g.Go(func() error { return tracker.Run(background) })
-	g.Go(func() error { return everySecond(background, log, "publish access settings", member.access.Publish) })
+	g.Go(func() error {
+		return everySecond(background, log, "publish access settings", func(ctx context.Context) error {
+			return member.access.Publish(ctx, member.runner.View().Generation)
+		})
+	})
 	g.Go(func() error { return relay.Run(background) })
 	g.Go(func() error { return member.office.Run(background) })
 	g.Go(func() error {
