@@ -303,7 +303,7 @@ func ParseHop(uri string) (Hop, error) {
 	case !slices.Contains([]string{"", "udp", "tcp", "tls"}, h.Transport):
 		return h, errors.New("has an unsupported transport; use udp, tcp or tls")
 	case h.Secure && (h.Transport == "udp"):
-		return h, errors.New("combines sips: with UDP; use sip: or transport=tls")
+		return h, errors.New("a sips URI cannot use UDP; use a sip URI, or set transport=tls")
 	case h.Secure:
 		h.Transport = "tls"
 	}

@@ -71,7 +71,7 @@ type ordersPortOutCmd struct {
 	Request    string   `placeholder:"ID" help:"Carrier's request ID."`
 	SupportKey string   `placeholder:"KEY" help:"Reference number that the carrier's support team uses for the request."`
 	Received   string   `placeholder:"TIME" help:"Time the request was received, such as 2026-03-04T16:00:00Z or \"2026-03-04 10:00 America/Chicago\" (default: now)."`
-	Until      string   `placeholder:"TIME" help:"Carrier's response deadline, in the same format as --received. Optional for telnyx, bandwidth and plivo."`
+	Until      string   `placeholder:"TIME" help:"Deadline for responding to the carrier, in the same format as --received. Optional for telnyx, bandwidth and plivo."`
 }
 
 // Run implements the command.

@@ -24,7 +24,7 @@ type devCmd struct {
 	From     string         `default:"+12025550199" placeholder:"NUMBER" help:"Use this caller ID for --call (default: ${default})."`
 	Override string         `enum:"legacy,speakops," default:"" placeholder:"SIDE" help:"With --call, force the test call to legacy or speakops with the X-SpeakOps-Route header."`
 	Talk     time.Duration  `default:"1s" placeholder:"TIME" help:"With --call, hang up this long after the answer (default: ${default})."`
-	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"With --call, place the test call through a running edge, such as another sipedge dev."`
+	Via      netip.AddrPort `placeholder:"ADDR:PORT" help:"With --call, place the test call through an edge that is already running at this address."`
 	Edges    int            `default:"3" placeholder:"N" help:"Run this many edges, 1 to 5, on consecutive ports where possible (default: ${default}, or 1 with --call)."`
 	Cutover  time.Duration  `default:"1m" placeholder:"TIME" help:"Delay between startup and the flip of ten demo numbers; 0 disables the cutover (default: ${default})."`
 	Dark     time.Duration  `placeholder:"TIME" help:"Simulate a SpeakOps outage this long after the flip, to practice a rollback."`

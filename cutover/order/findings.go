@@ -124,7 +124,7 @@ var catalogue = []Known{
 	{"state_contradicts", Error, "A number record's porting_state differs from the order's."},
 	{"customer_missing", Error, "A number that is porting in has no customer_assignment."},
 	{"customer_differs", Error, "A number is assigned to a customer other than the one on the order."},
-	{"losing_provider_differs", Warning, "A number record lists a provider other than the order's losing provider."},
+	{"losing_provider_differs", Warning, "The provider in a number's record differs from the order's losing provider."},
 	{"carriers_mixed", Warning, "The numbers have different underlying carriers."},
 	{"override_in_window", Warning, "An override applies to a number during the window, and takes precedence over the cutover."},
 

@@ -24,7 +24,7 @@ func (l *linter) destination(r *routing.Number, id routing.RouteID, side routing
 	})
 	switch {
 	case err != nil:
-		l.each(r.PublicNumber, "destination_refused", string(id), "correct the number record, or the route's destinations.allow", "%s %s", field, err)
+		l.each(r.PublicNumber, "destination_refused", string(id), "correct either the number record or the route's destinations.allow setting", "%s %s", field, err)
 	case d == "" && len(route.Gateways) == 0 && route.Destinations.AllowsURIs():
 		l.each(r.PublicNumber, "destination_refused", string(id), "set it to the SIP URI of the customer's PBX", "the number record has no %s, and the route has no gateway", field)
 	case d == "" && (route.Target == routing.ShadowDID || route.Target == routing.RNPinned):

@@ -133,7 +133,7 @@ func (l *linter) override(n routing.PublicNumber, r *routing.Number) {
 		return
 	}
 	l.each(n, "override_in_window", v.Kind.String(), "let the override expire before the window opens, or end it: cutoverctl override end NUMBER",
-		"override %s (set by %s, expires %s, reason %s) takes precedence during the window",
+		"a %s override takes precedence over the cutover during its window (set by %s, expires %s, reason %s)",
 		v.Kind, v.Author, v.Until.UTC().Format("2006-01-02T15:04:05Z"), quote(v.Reason))
 }
 

@@ -44,7 +44,7 @@ type Cutover struct {
 	Watch     *Watch       `json:"watch,omitempty" doc:"The health of the side (legacy or SpeakOps) that the numbers moved to, during the monitoring period after the flip."`
 	Next      []Next       `json:"next,omitempty" doc:"Suggested next commands, with the most common first."`
 	Held      *Hold        `json:"held,omitempty" doc:"Present if the cutover is on hold. A cutover on hold stays armed but does not flip until it is resumed."`
-	Requested string       `json:"requested_by,omitempty" doc:"The operator who requested approval. The cutover is armed as soon as it is approved."`
+	Requested string       `json:"requested_by,omitempty" doc:"The operator who requested approval. If this field is set, approving the cutover also arms it."`
 }
 
 // Next is a command that leads on from where a cutover is.

@@ -898,7 +898,7 @@ components:
           format: date-time
           type: string
         requested_by:
-          description: The operator who requested approval. The cutover is armed as soon as it is approved.
+          description: The operator who requested approval. If this field is set, approving the cutover also arms it.
           type: string
         revision:
           $ref: "#/components/schemas/RevisionRef"
@@ -3334,7 +3334,7 @@ components:
           description: Why delivery has failed so far. Delivery is retried as long as the state is "waiting".
           type: string
         state:
-          description: "The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: permanently rejected by the mail server."
+          description: "The delivery state: waiting (queued), taken (delivered), dropped (replaced by a newer message before delivery) or failed (permanently rejected by the mail server)."
           enum:
             - waiting
             - taken
@@ -3495,7 +3495,7 @@ components:
           type: string
         review:
           $ref: "#/components/schemas/PortOutReview"
-          description: A comparison of the data in the port-out request with the customer record. Included only for requests reported by a carrier.
+          description: Shows whether the request's details match the customer record. Included only for requests reported by a carrier.
         says:
           description: A human-readable status and next step.
           type: string

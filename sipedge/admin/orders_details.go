@@ -17,7 +17,7 @@ type DetailsDesk interface {
 // OrderMessage is one message to the customer of an order.
 type OrderMessage struct {
 	Message string     `json:"message" enum:"sign,submitted,date,refused,done"`
-	State   string     `json:"state" enum:"waiting,taken,dropped,failed" doc:"The delivery state. taken: delivered. dropped: superseded before delivery, for example by a new FOC date. failed: permanently rejected by the mail server."`
+	State   string     `json:"state" enum:"waiting,taken,dropped,failed" doc:"The delivery state: waiting (queued), taken (delivered), dropped (replaced by a newer message before delivery) or failed (permanently rejected by the mail server)."`
 	Made    time.Time  `json:"made"`
 	Taken   *time.Time `json:"taken,omitempty" doc:"When the message was delivered."`
 	To      string     `json:"to,omitempty"`

@@ -32,7 +32,7 @@ type PortOut struct {
 	Says       string     `json:"says" doc:"A human-readable status and next step."`
 	Reasons    []string   `json:"reasons,omitempty" doc:"Valid reasons for rejecting the port-out. Included only when a single order is requested and the port-out has not been rejected."`
 
-	Review *PortOutReview `json:"review,omitempty" doc:"A comparison of the data in the port-out request with the customer record. Included only for requests reported by a carrier."`
+	Review *PortOutReview `json:"review,omitempty" doc:"Shows whether the request's details match the customer record. Included only for requests reported by a carrier."`
 }
 
 // PortOutRequest is a request as a person writes it down.

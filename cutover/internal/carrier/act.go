@@ -90,7 +90,7 @@ func (r *Reader) Activation(id string, p *Port) ([]Request, error) {
 func (telnyx) hold(id string, p *Port) ([]Request, error) {
 	switch {
 	case !p.Fast:
-		return nil, errors.New("the order is not eligible for FastPort, so Telnyx activates it only at its FOC time")
+		return nil, errors.New("the order is not eligible for FastPort, so Telnyx cannot activate its numbers before the FOC time")
 	case p.Waits:
 		return nil, nil
 	}

@@ -139,7 +139,7 @@ func (s *Service) AdvanceActivation(ctx context.Context, doc Activation) error {
 	case carrier.Look:
 		_, _, err = a.check(ctx)
 	case carrier.Alarm:
-		err = a.alert(ctx, "activation_silent", v.Carrier+" has not activated any numbers in cutover "+doc.ID+" after five minutes. Routing is unchanged, and the cutover will flip when a number becomes active. Contact the carrier or cancel the cutover")
+		err = a.alert(ctx, "activation_silent", v.Carrier+" has not activated any numbers in cutover "+doc.ID+", and activation is five minutes overdue. Routing is unchanged, and the cutover will flip when a number becomes active. Contact the carrier or cancel the cutover")
 	case carrier.CallOff:
 		err = a.callOff(ctx)
 	}

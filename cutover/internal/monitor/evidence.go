@@ -168,7 +168,7 @@ func (e *Evidence) Check(ctx context.Context, pass *docstore.Pass) error {
 	var errs []error
 	for _, st := range missed {
 		id, closed := string(st.ID()), st.Plan().WindowClose.UTC
-		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window of cutover "+id+" closed without a flip; reschedule or cancel the cutover")
+		err := e.alert(ctx, st, "window_closed", id+"/"+closed.Format(time.RFC3339), "the window for cutover "+id+" closed without a flip; reschedule or cancel the cutover")
 		if errs = append(errs, err); err == nil {
 			paged[st.ID()] = closed
 		}

@@ -16,4 +16,4 @@ lint ->
 	error customer_differs (ajax): The number is assigned to customer ajax, but the order is for acme (1: +12025550101). Verify who owns the number before porting it
 	warning losing_provider_differs (south): The number record lists provider south, but the order's losing provider is north (1: +12025550101). Confirm the current provider; an LSR sent to the wrong provider will be rejected
 	warning carriers_mixed: The numbers have different underlying carriers: bell, verizon. Expect the order to be split, with one FOC date per carrier
-	warning override_in_window (force_legacy): Override force_legacy (set by cyd, expires 2026-03-03T17:00:00Z, reason "test") takes precedence during the window (1: +12025550102). Let the override expire before the window opens, or end it: cutoverctl override end NUMBER
+	warning override_in_window (force_legacy): A force_legacy override takes precedence over the cutover during its window (set by cyd, expires 2026-03-03T17:00:00Z, reason "test") (1: +12025550102). Let the override expire before the window opens, or end it: cutoverctl override end NUMBER

@@ -31,7 +31,7 @@ func (b *Board) more(i Introduction) string {
 	}
 
 	line("\n%s", b.Bold("More ways to call"))
-	line("  force side  add --override speakops to --call, or add the header")
+	line("  override    use --call with --override speakops, or add the header")
 	line("              X-SpeakOps-Route: speakops to any call")
 	line("  test lines  sip:milliwatt@%s, also echo, readback, meter, busy,", first.Listen)
 	line("              reject-503 and more, all answered by the edge")

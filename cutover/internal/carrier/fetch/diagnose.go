@@ -168,7 +168,7 @@ func (c *Client) webhookStep(ctx context.Context) Step {
 			return Step{Name: name, Result: Passed, Summary: "registered at the carrier", Private: u.Scheme + "://" + u.Host + u.Path} // the rest may be a secret
 		}
 	}
-	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("no webhook URL at the carrier ends in %s (%d checked); register the webhook there, or rely on polling", path, len(urls))}
+	s := Step{Name: name, Result: Warning, Summary: fmt.Sprintf("the carrier has no webhook URL that ends in %s (%d checked); register the webhook with the carrier, or rely on polling", path, len(urls))}
 	if c.account.Kind == "bandwidth" {
 		s.Summary += " (this check cannot list Bandwidth's v2 subscriptions)"
 	}
