@@ -181,7 +181,7 @@ func (s *stage) cancel(number, after string, atMost time.Duration) {
 func numbersGoneWrong(add adder) {
 	call := func(number string) func(*stage) { return func(s *stage) { s.call("127.0.0.1", number) } }
 	add("a number that is not in the table", call("+12025599999"), "the number has no record (the number table is up to date)", of("+12025599999")...)
-	add("a number that nobody carries", call(numberOf("nobody")), "the number is not assigned to legacy or SpeakOps", of(numberOf("nobody"))...)
+	add("a number that nobody carries", call(numberOf("nobody")), `the number's routing_authority is "none"`, of(numberOf("nobody"))...)
 	add("a number that is blocked", func(s *stage) {
 		time.Sleep(4 * time.Second) // every edge must know of it first
 		s.call("127.0.0.1", numberOf("blocked"))

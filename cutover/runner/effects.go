@@ -157,7 +157,7 @@ func (d *driver) beginGeneration(ctx context.Context, w cutover.Begin) error {
 	switch {
 	case err != nil:
 	case w.Over == (cutover.Generation{}) && d.edge.Generation == (cutover.Generation{}):
-		d.log.Info("cutover: setting up Redis for the first time", "generation", g.String())
+		d.log.Info("cutover: Redis has no cutover data yet")
 	default:
 		d.log.Warn("cutover: Redis was restarted, promoted or flushed; starting recovery", "generation", g.String())
 	}

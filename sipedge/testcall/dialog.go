@@ -132,6 +132,8 @@ func (p *phone) talk(ctx context.Context, tx sip.ClientTransaction, ok *sip.Resp
 	switch {
 	case err != nil:
 		r.Problems = append(r.Problems, "no response to BYE: "+err.Error())
+	case res.StatusCode == sip.StatusCallTransactionDoesNotExists:
+		r.Problems = append(r.Problems, fmt.Sprintf("BYE was rejected with %d %s; check that the far end copies the Record-Route header into its 200 OK", res.StatusCode, res.Reason))
 	case !res.IsSuccess():
 		r.Problems = append(r.Problems, fmt.Sprintf("BYE was rejected with %d %s", res.StatusCode, res.Reason))
 	}
