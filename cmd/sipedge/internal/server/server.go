@@ -219,6 +219,8 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 		if joined, why := member.waitUntilJoined(ctx, started.Add(joinWait)); !joined && ctx.Err() == nil {
 			log.Warn("rejecting calls with 503 until this edge joins the fleet", "why", why)
 		}
+		// Lint blocks arming while the last heartbeat reports an incomplete number table.
+		member.runner.BeatSoon()
 		_ = limits.Report(ctx, edge.Doors()) // it logs its own errors
 		if err := edge.Open(ctx); err != nil {
 			return err
