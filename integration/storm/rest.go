@@ -121,8 +121,8 @@ func (s *Storm) blockedForGood() bool {
 // turned away after it.
 func (s *Storm) finally() {
 	err := s.oneMore()
-	for try := 0; errors.As(err, new(*ledger.RoomError)) && try < 5; try++ {
-		time.Sleep(2 * time.Second) // a step that somebody planned comes first
+	for try := 0; (errors.As(err, new(*ledger.RoomError)) || errors.As(err, new(*ledger.SoonError))) && try < 5; try++ {
+		time.Sleep(2 * time.Second) // a planned step or a pending revision came first
 		err = s.oneMore()
 	}
 	if err != nil {
