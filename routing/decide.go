@@ -172,6 +172,9 @@ func (q *question) scheduled(s Schedule, psap bool) {
 		c.authority, c.because = recorded(q.number)
 		q.t.record(record, c.because)
 	}
+	if s.Committed != nil && q.number.RoutingAuthority() == c.authority {
+		record = c.authority // dropping this timeline also replaces the floor of an earlier cutover
+	}
 	disputed := s.disputes(q.at, c.authority, record)
 	q.t.prepared(s, disputed)
 	if s.mayHaveChanged(q.number) {

@@ -199,6 +199,9 @@ func TestOnlyTheHolderCarries(t *testing.T) {
 		if s.Floor.Settled {
 			record = s.Floor.Authority
 		}
+		if s.Committed != nil && n.RoutingAuthority == d.Authority { // settling it replaces the floor
+			record = n.RoutingAuthority
+		}
 		for _, instant := range []time.Time{at.Earliest, at.Mid(), at.Latest} {
 			if holder := holderBy(s.Committed, record, instant); holder != d.Authority {
 				t.Fatalf("%s, but %s holds at %s", d, holder, instant)

@@ -282,7 +282,7 @@ func (s *story) emergency(f []string) (err error) {
 // cutover NAME revision=N AUTHORITY (until INSTANT then AUTHORITY)*
 func (s *story) cutover(f []string) error {
 	line, err := timelineOf(f)
-	s.schedules[s.last] = Schedule{Committed: line}
+	s.schedules[s.last] = Schedule{Committed: line, Floor: s.schedules[s.last].Floor}
 	return err
 }
 

@@ -21,3 +21,13 @@ prepared c-8 revision=4 speakops until 14:00:00 then legacy
 number +12025550144 routing_authority=legacy
 settled none
 12:00:00 +-0.5ms -> refuse not_ours because=settled_over_record
+
+# A second cutover settles. Its floor will replace the first one, so calls continue meanwhile.
+number +12025550145 porting_state=foc_confirmed routing_authority=legacy
+settled speakops
+cutover c-9 revision=6 speakops until 10:00:00 then legacy
+prepared nothing
+12:00:00 +-0.5ms -> route legacy via=l1,l2 because=rolled_back
+# As with a first cutover, the record must agree.
+number +12025550145 porting_state=foc_confirmed routing_authority=speakops
+12:00:00 +-0.5ms -> refuse retry_elsewhere because=revision_unresolved
