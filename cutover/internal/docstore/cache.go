@@ -32,7 +32,7 @@ type cache[T any] struct {
 	open       map[string]bool    // the unfinished subset of docs
 	hasOpen    bool               // open is complete
 	sorted     []Doc[T]           // open, by ID; nil if out of date
-	revisions  map[string]uint64  // of all documents; nil until they are listed
+	revisions  *revisionIndex     // of all documents; nil until they are listed
 	unreadable map[string]string  // the error that was reported, by ID
 }
 
@@ -110,16 +110,9 @@ func (c *Collection[T]) list(ctx context.Context, first uint64, ids []string) ([
 			if err != nil {
 				return err
 			}
-			m.revisions = make(map[string]uint64, len(raw))
-			for _, d := range raw {
-				m.revisions[d.ID] = d.Revision
-			}
+			m.revisions = newRevisionIndex(raw)
 		}
-		for id, revision := range m.revisions {
-			if revision >= first {
-				ids = append(ids, id)
-			}
-		}
+		ids = m.revisions.appendSince(ids, first)
 		return nil
 	})
 	if err != nil {
@@ -186,7 +179,7 @@ func (c *Collection[T]) withCache(ctx context.Context, use func(*cache[T]) error
 	for _, id := range stale {
 		delete(m.docs, id)
 		delete(m.open, id)
-		delete(m.revisions, id)
+		m.revisions.remove(id)
 		m.sorted = nil
 	}
 	c.loadChanged(ctx, raw)
@@ -210,9 +203,7 @@ func (c *Collection[T]) load(ctx context.Context, raw []ledger.Document) (finish
 	for i := range raw {
 		doc, err := c.decode(&raw[i])
 		m.docs[doc.ID], m.sorted = &doc, nil
-		if m.revisions != nil {
-			m.revisions[doc.ID] = raw[i].Revision
-		}
+		m.revisions.set(doc.ID, raw[i].Revision)
 		delete(m.open, doc.ID)
 		if err != nil {
 			c.reportUnreadable(ctx, &raw[i], err)

@@ -11,6 +11,20 @@ import (
 // Details have documents of their own because earlier releases reject an order with unknown keys.
 const detailsKind = "order_details"
 
+// hasNoParent keeps only the details of split orders in the open index, where Parts looks for them.
+func hasNoParent(d *order.Details) bool { return d.PartOf == "" }
+
+// Parts returns the IDs of the orders that were split from an order, sorted.
+func (s *Service) Parts(ctx context.Context, id order.ID) (parts []string, err error) {
+	split, err := s.details.Open(ctx)
+	for i := range split {
+		if split[i].Value.PartOf == id {
+			parts = append(parts, split[i].ID)
+		}
+	}
+	return parts, err
+}
+
 // AddDetails merges more into the details of o. It returns the events that bring the order's
 // checklist in line with the services in more; the caller applies them.
 func (s *Service) AddDetails(ctx context.Context, who string, o *order.Order, more order.Details) (events []order.Event, err error) {

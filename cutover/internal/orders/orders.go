@@ -52,7 +52,7 @@ func New(store *docstore.Store, clock Clock, table Table) *Service {
 		unlessRestoring: store.UnlessRestoring,
 		orders:          docstore.Claim(store, OrderKind, (*OrderData).Finished),
 		plans:           docstore.Claim(store, PlanKind, func(p *PlanData) bool { return p.Ended != "" }),
-		details:         docstore.Claim[order.Details](store, detailsKind, nil).PartOf(OrderKind),
+		details:         docstore.Claim(store, detailsKind, hasNoParent).PartOf(OrderKind),
 		clock:           clock, table: table, journal: store.Journal(), log: store.Log(),
 	}
 	s.messenger = newMessenger(store, s.Orders(), s.Details())

@@ -47,19 +47,14 @@ func (f Office) Order(ctx context.Context, id string) (admin.Order, error) {
 	view := orderView(o)
 	link, err := f.links.Reader().Get(ctx, id)
 	details, detailsErr := f.orders.Details().Get(ctx, id)
-	allDetails, partsErr := f.orders.Details().All(ctx)
+	parts, partsErr := f.orders.Parts(ctx, o.ID)
 	messages, messagesErr := f.orders.Messenger().History(ctx, id)
 	request, requestErr := f.portOuts.Requests().Get(ctx, id)
 	if err = cmp.Or(err, detailsErr, partsErr, messagesErr, requestErr); err != nil {
 		return view, problem(err)
 	}
-	if view.Details = &details.Value; o.Kind == order.PortIn {
+	if view.Details, view.Parts = &details.Value, parts; o.Kind == order.PortIn {
 		view.Details.Services = view.Details.Tasks(&o.Checklist)
-	}
-	for i := range allDetails {
-		if allDetails[i].Value.PartOf == o.ID {
-			view.Parts = append(view.Parts, allDetails[i].ID)
-		}
 	}
 	for i := range messages {
 		view.Messages = append(view.Messages, messageView(&messages[i]))

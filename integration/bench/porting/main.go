@@ -40,7 +40,7 @@ type options struct {
 	Live      int           `default:"1000" help:"Live cutovers to compare with 30; 0 skips this part."`
 	Finished  int           `default:"30000" help:"Finished orders to compare with an empty system; 0 skips this part."`
 	Operators int           `default:"10" help:"Operators who arm at the same time; 0 skips this part."`
-	Samples   int           `default:"10" help:"Plans and armings in each scenario."`
+	Samples   int           `default:"25" help:"Plans and armings in each scenario."`
 	Idle      time.Duration `default:"10s" help:"Duration of each idle measurement."`
 	Edge      string        `env:"SIPEDGE_BIN" type:"path" help:"The sipedge binary; by default it is built."`
 	Baseline  string        `type:"existingfile" help:"The sipedge binary of an earlier release with which to compare the time from a change to its effect."`
