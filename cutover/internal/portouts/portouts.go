@@ -253,8 +253,10 @@ func (s *Service) Deliver(ctx context.Context, who string, doc Request) error {
 	err := s.cfg.Carriers.Tell(bounded, r)
 	var rejected *portout.NotTakenError
 	if errors.As(err, &rejected) {
-		*r = r.NotTaken(rejected.Why)
-		_, err := s.alert(ctx, who, doc, "port_out_not_taken", doc.Revision.String())
+		_, err := s.saveResult(ctx, doc, func(current Request) (Request, error) {
+			current.Value = current.Value.NotTaken(rejected.Why)
+			return s.alert(ctx, who, current, "port_out_not_taken", doc.Revision.String())
+		})
 		return docstore.IgnoreConflict(err)
 	}
 	if s.log.Failure("cannot deliver port-out answer", err, "carrier", r.Carrier, "order", doc.ID); err != nil {
@@ -265,13 +267,31 @@ func (s *Service) Deliver(ctx context.Context, who string, doc Request) error {
 
 func (s *Service) markDelivered(ctx context.Context, who string, doc Request) (err error) {
 	if undelivered(&doc.Value) {
-		doc.Value = doc.Value.Told(s.now(), false)
-		doc, err = s.requests.Put(ctx, doc, ledger.Note{Kind: "port_out_told", Who: who, Order: doc.ID, Detail: docstore.Detail(docstore.Fields{"carrier": doc.Value.Carrier})})
+		note := ledger.Note{Kind: "port_out_told", Who: who, Order: doc.ID, Detail: docstore.Detail(docstore.Fields{"carrier": doc.Value.Carrier})}
+		doc, err = s.saveResult(ctx, doc, func(current Request) (Request, error) {
+			current.Value = current.Value.Told(s.now(), false)
+			return s.requests.Put(ctx, current, note)
+		})
 		if err != nil {
 			return docstore.IgnoreConflict(err) // the edge that came first continues
 		}
 	}
 	return s.advanceOrder(ctx, who, doc)
+}
+
+// saveResult calls save to store the result of sending the answer in doc. If another write, such as a
+// reminder, came first, it retries as long as the same answer is waiting for delivery.
+func (s *Service) saveResult(ctx context.Context, doc Request, save func(Request) (Request, error)) (Request, error) {
+	for sent := doc.Value.Answer; ; {
+		saved, saveErr := save(doc)
+		if !docstore.IsConflict(saveErr) {
+			return saved, saveErr
+		}
+		var err error
+		if doc, err = s.requests.Get(ctx, doc.ID); err != nil || !undelivered(&doc.Value) || !doc.Value.Answer.At.Equal(sent.At) {
+			return doc, cmp.Or(err, saveErr)
+		}
+	}
 }
 
 // advanceOrder brings the porting state of an order in line with its request.

@@ -146,7 +146,7 @@ func TestACarrierDoesNotTakeAnAnswer(t *testing.T) {
 	h, c := newFixture(t), &carrierAPI{fails: []error{&portout.NotTakenError{Carrier: "telnyx", Why: "the PIN is right"}, errors.New("503")}}
 	h.servesNumbers(c)
 	h.wanted("telnyx", "")
-	h.until("the first reminder", func() bool { return len(h.pages()) == 1 }) // its write would conflict with the next ones
+	h.until("the first reminder", func() bool { return len(h.pages()) == 1 })
 	o, err := h.RefusePortOut(t.Context(), anna, "o-1", admin.RefusingPortOut{Reason: "pin_wrong"})
 	if err != nil || o.PortOut.State != "open" || o.PortOut.Failed != "the PIN is right" || o.PortingState != "port_out_pending" {
 		t.Fatalf("%+v %+v %v", o, o.PortOut, err)
