@@ -45,7 +45,8 @@ type Options struct {
 	// HandOver leaves established calls to the next process when the context ends,
 	// instead of draining them.
 	HandOver bool
-	// Ephemeral disables snapshots of the number table, for a Redis that ends with the process.
+	// Ephemeral means that Redis runs inside this process and ends with it. The edge takes no snapshots
+	// of the number table, and does not mistake a slow reply for a lost connection.
 	Ephemeral bool
 
 	OnCall    func(sipedge.CallLine)                   // receives every routing decision
@@ -77,13 +78,11 @@ func Run(ctx context.Context, cfg *configs.Edge, o Options) error {
 	defer rdb.Close()
 
 	table, freshness := new(routing.Table), new(routing.Freshness)
-	snapshotDir := filepath.Join(cfg.Edge.DataDir, "numbers")
+	follow := feed.Options{Log: log, Freshness: freshness, SnapshotDir: filepath.Join(cfg.Edge.DataDir, "numbers"), SnapshotEvery: cfg.Numbers.SnapshotEvery}
 	if o.Ephemeral {
-		snapshotDir = ""
+		follow.SnapshotDir, follow.Patience = "", 30*time.Second
 	}
-	numbers, err := feed.New(rdb, cfg.Redis.Prefix, table, feed.Options{
-		Log: log, Freshness: freshness, SnapshotDir: snapshotDir, SnapshotEvery: cfg.Numbers.SnapshotEvery,
-	})
+	numbers, err := feed.New(rdb, cfg.Redis.Prefix, table, follow)
 	if err != nil {
 		return ConfigError{err}
 	}
