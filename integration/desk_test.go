@@ -66,7 +66,7 @@ func TestDesk(t *testing.T) {
 
 	// An edit goes to Redis, comes back by the stream, and moves the next call.
 	ctl("viv", 4, "requires the operator role", "numbers", "set", legacyNumber, "legacy_route=elsewhere")
-	ctl("anna", 1, "to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`", "numbers", "set", legacyNumber, "routing_authority=speakops")
+	ctl("anna", 1, "to move the number, run `cutoverctl switch "+legacyNumber+" --to speakops --reason REASON`", "numbers", "set", legacyNumber, "routing_authority=speakops")
 	ctl("anna", 1, "legacy_root", "numbers", "set", legacyNumber, "legacy_root=elsewhere")
 	ctl("anna", 0, "updated", "numbers", "set", legacyNumber, "customer_assignment=cust-9")
 	lab.Until(t, patience, "the edit to be followed", func() bool {

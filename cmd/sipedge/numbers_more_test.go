@@ -169,7 +169,7 @@ func TestNumbersDiffAndReconcile(t *testing.T) {
 	}
 	out, errs, code = numbers(t, with(redis, "reconcile", "--dry-run", "--delete", path)...)
 	if code != exitFailed || !strings.HasPrefix(out, want) || !strings.Contains(out, "1 created, 0 unchanged, 1 updated, 1 refused; dry run") ||
-		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be changed directly to legacy; to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`") {
+		!strings.Contains(out, "1 number would be deleted") || !strings.Contains(errs, "want.csv:3: +12025550144: routing_authority is speakops and cannot be changed directly to legacy; to move the number, run `cutoverctl switch +12025550144 --to legacy --reason REASON`") {
 		t.Fatalf("%d\n%s%s", code, out, errs)
 	}
 	if again, _, _ := numbers(t, with(redis, "diff", path)...); again != want {

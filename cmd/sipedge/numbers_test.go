@@ -64,7 +64,7 @@ func TestNumbersImport(t *testing.T) {
 	}
 	flip := file(t, "flip.csv", "public_number,routing_authority\n+12025550143,speakops\n+12025550145,legacy\n")
 	out, errs, code := numbers(t, "import", flip, "--redis", "redis://"+m.Addr()+"/0")
-	if code != exitFailed || !strings.Contains(errs, "flip.csv:2: +12025550143: routing_authority is legacy and cannot be changed directly to speakops; to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`") ||
+	if code != exitFailed || !strings.Contains(errs, "flip.csv:2: +12025550143: routing_authority is legacy and cannot be changed directly to speakops; to move the number, run `cutoverctl switch +12025550143 --to speakops --reason REASON`") ||
 		!strings.Contains(out, "1 created, 0 unchanged, 0 updated, 1 refused") {
 		t.Fatalf("code %d\n%s%s", code, out, errs)
 	}

@@ -124,14 +124,17 @@ func (s *state) serves() (bool, string) {
 		return false, "this edge has not joined the fleet, and Redis is not responding: " + v.Err.Error()
 	case v.Read.IsZero():
 		return false, "waiting for the first read from Redis"
-	case v.Empty, v.Recovered && v.Committed == nil && v.Pending == nil:
+	case v.Empty, v.Recovered && v.Committed == nil && v.Pending == nil, !v.Recovered && len(v.Blocked) == 1 && v.Blocked[0].Why == cutover.WhyChain:
 		return false, "Redis is not initialized. For a new installation: cutoverctl store init --reason \"initial setup\"; to restore a backup: cutoverctl restore FILE"
 	}
 	if name, ok := s.replaces(&v); ok {
 		return false, fmt.Sprintf("%s previously joined the fleet with a different data directory. If that directory is lost and no other process is running as %s, run: cutoverctl edges replace %s", name, name, name)
 	}
+	if !v.Recovered && len(v.Blocked) == 0 {
+		return false, "waiting for Redis recovery to finish"
+	}
 	if !v.Recovered {
-		return false, "Redis has not recovered: " + v.Blocked.Error()
+		return false, "Redis " + v.Blocked.Error()
 	}
 	if v.Pending != nil && len(v.Waiting) > 0 {
 		return false, fmt.Sprintf("a cutover schedule change (revision %d) is waiting for %s. Start that edge, or if it is permanently stopped: %s",

@@ -50,8 +50,12 @@ type AuthorityError struct {
 }
 
 func (e *AuthorityError) Error() string {
-	return fmt.Sprintf("%s: routing_authority is %s and cannot be changed directly to %s; to move a number to the other side, use `cutoverctl switch NUMBER --to SIDE --reason REASON`",
-		e.Number, show(e.Has), show(e.Asked))
+	side := "SIDE"
+	if e.Asked == routing.Legacy.String() || e.Asked == routing.SpeakOps.String() {
+		side = e.Asked
+	}
+	return fmt.Sprintf("%s: routing_authority is %s and cannot be changed directly to %s; to move the number, run `cutoverctl switch %[1]s --to %[4]s --reason REASON`",
+		e.Number, show(e.Has), show(e.Asked), side)
 }
 
 // OverrideError refuses an override that begins before every edge can know it,
