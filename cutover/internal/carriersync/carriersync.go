@@ -135,7 +135,27 @@ type Links struct{ docs *docstore.Collection[Link] }
 
 // NewLinks returns the Links and claims their documents in store.
 func NewLinks(store *docstore.Store) *Links {
-	return &Links{docstore.Claim[Link](store, linkKind, nil).PartOf(orders.OrderKind)}
+	keys := func(l *Link) []docstore.Key {
+		return []docstore.Key{carrierOrder(l.Carrier, l.ID), submission(l.Carrier, l.Parent)}
+	}
+	return &Links{docstore.Claim[Link](store, linkKind, nil).PartOf(orders.OrderKind).IndexBy(keys)}
+}
+
+func carrierOrder(name, id string) docstore.Key {
+	return docstore.Key{Kind: "order", Scope: name, Value: id}
+}
+
+func submission(name, parent string) docstore.Key {
+	return docstore.Key{Kind: "submission", Scope: name, Value: parent}
+}
+
+// orderOf returns the order that is linked to a carrier's order, or "".
+func (l *Links) orderOf(ctx context.Context, name, id string) (string, error) {
+	links, err := l.docs.ByKey(ctx, carrierOrder(name, id))
+	if len(links) == 0 {
+		return "", err
+	}
+	return links[0].ID, err
 }
 
 // Reader returns read access to the links, by order.

@@ -91,7 +91,7 @@ func (s *Service) syncSplit(ctx context.Context, link docstore.Doc[Link], port *
 			return err
 		}
 	}
-	all, err := s.links.All(ctx)
+	all, err := s.links.ByKey(ctx, submission(port.Carrier, port.Parent))
 	parent := splitFrom(all, link.ID, port)
 	if err != nil || parent == "" {
 		return err
@@ -129,14 +129,15 @@ func splitFrom(all []docstore.Doc[Link], id string, port *carrier.Port) string {
 
 // MissingSiblings returns the carrier's IDs of the orders that belong to the same submission as
 // link and have not been imported.
-func (l *Links) MissingSiblings(ctx context.Context, link *Link) ([]string, error) {
-	if len(link.Siblings) == 0 {
-		return nil, nil
+func (l *Links) MissingSiblings(ctx context.Context, link *Link) (missing []string, err error) {
+	for _, id := range link.Siblings {
+		linked, err := l.orderOf(ctx, link.Carrier, id)
+		if err != nil {
+			return nil, err
+		}
+		if linked == "" && id != link.ID {
+			missing = append(missing, id)
+		}
 	}
-	all, err := l.docs.All(ctx)
-	return slices.DeleteFunc(slices.Clone(link.Siblings), func(id string) bool {
-		return id == link.ID || slices.ContainsFunc(all, func(other docstore.Doc[Link]) bool {
-			return other.Value.Carrier == link.Carrier && other.Value.ID == id
-		})
-	}), err
+	return missing, nil
 }

@@ -42,19 +42,17 @@ func (s *Service) OpenOrders(ctx context.Context, name string, account *Account)
 	if err != nil {
 		return nil, &CarrierError{err}
 	}
-	links, err := s.links.All(ctx)
-	linked := map[string]string{}
-	for i := range links {
-		if l := &links[i].Value; l.Carrier == name {
-			linked[l.ID] = links[i].ID
-		}
-	}
 	for _, o := range listed {
-		if o.Open() {
-			open = append(open, OpenOrder{o, name + ":" + o.ID, linked[o.ID]})
+		if !o.Open() {
+			continue
 		}
+		linked, err := s.cfg.Links.orderOf(ctx, name, o.ID)
+		if err != nil {
+			return nil, err
+		}
+		open = append(open, OpenOrder{o, name + ":" + o.ID, linked})
 	}
-	return open, err
+	return open, nil
 }
 
 // checkOverlap refuses a new order if another open one has any of its numbers. That one may be the

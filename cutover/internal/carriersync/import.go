@@ -76,19 +76,18 @@ func (s *Service) Fetch(ctx context.Context, who string, in ImportRequest) (_ *I
 
 // orderID returns the ID of the order that is, or will be, linked to port.
 func (s *Service) orderID(ctx context.Context, in *ImportRequest, port *carrier.Port) (string, error) {
-	links, err := s.links.All(ctx)
-	id := in.Order
-	for _, l := range links {
-		switch same := l.Value.Carrier == port.Carrier && l.Value.ID == port.ID; {
-		case same && in.Order != "" && in.Order != l.ID:
-			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete that order first, or omit --order", l.ID, in.From)
-		case same:
-			id = l.ID
-		case l.ID == in.Order:
-			return "", orders.Errorf(orders.Refused, "order %s is already linked to %s:%s; choose a different --order", l.ID, l.Value.Carrier, l.Value.ID)
-		}
+	linked, err := s.cfg.Links.orderOf(ctx, port.Carrier, port.ID)
+	switch {
+	case err != nil || in.Order == "" || in.Order == linked:
+		return cmp.Or(linked, carrier.OrderName(port.Carrier, port.ID)), err
+	case linked != "":
+		return "", orders.Errorf(orders.Refused, "order %s is already linked to %s; delete that order first, or omit --order", linked, in.From)
 	}
-	return cmp.Or(id, carrier.OrderName(port.Carrier, port.ID)), err
+	other, err := s.links.Get(ctx, in.Order)
+	if other.Exists() {
+		return "", orders.Errorf(orders.Refused, "order %s is already linked to %s:%s; choose a different --order", in.Order, other.Value.Carrier, other.Value.ID)
+	}
+	return in.Order, err
 }
 
 func (s *Service) newOrder(im *Import) error {

@@ -33,7 +33,8 @@ type cache[T any] struct {
 	hasOpen    bool               // open is complete
 	sorted     []Doc[T]           // open, by ID; nil if out of date
 	revisions  *revisionIndex     // of all documents; nil until they are listed
-	unreadable map[string]string  // the error that was reported, by ID
+	keys       *keyIndex
+	unreadable map[string]string // the error that was reported, by ID
 }
 
 func (c *cache[T]) invalidate(ids []string, all bool) {
@@ -168,7 +169,7 @@ func (c *Collection[T]) withCache(ctx context.Context, use func(*cache[T]) error
 	stale, all := m.takeStale()
 	if all {
 		m.docs, m.open, m.unreadable = map[string]*Doc[T]{}, map[string]bool{}, map[string]string{}
-		m.sorted, m.revisions, m.hasOpen, stale = nil, nil, false, nil
+		m.sorted, m.revisions, m.keys, m.hasOpen, stale = nil, nil, newKeyIndex(), false, nil
 	}
 	stale = slices.AppendSeq(stale, maps.Keys(m.unreadable)) // a repair by hand bypasses the feed
 	raw, err := c.docs.Fetch(ctx, stale)
@@ -180,6 +181,7 @@ func (c *Collection[T]) withCache(ctx context.Context, use func(*cache[T]) error
 		delete(m.docs, id)
 		delete(m.open, id)
 		m.revisions.remove(id)
+		m.keys.remove(id)
 		m.sorted = nil
 	}
 	c.loadChanged(ctx, raw)
@@ -210,6 +212,9 @@ func (c *Collection[T]) load(ctx context.Context, raw []ledger.Document) (finish
 			continue
 		}
 		delete(m.unreadable, doc.ID)
+		if c.keys != nil {
+			m.keys.set(doc.ID, c.keys(&doc.Value))
+		}
 		if c.finished != nil && c.finished(&doc.Value) {
 			finished = append(finished, raw[i])
 		} else {

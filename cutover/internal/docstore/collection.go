@@ -58,6 +58,7 @@ type Collection[T any] struct {
 	kind     string
 	docs     *ledger.Documents
 	finished func(*T) bool
+	keys     func(*T) []Key // nil without IndexBy
 	cache    cache[T]
 
 	mu      sync.Mutex

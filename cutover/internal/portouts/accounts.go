@@ -160,12 +160,12 @@ func (s *Service) ComparePIN(ctx context.Context, name, id, pin string) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinTimeout) // the carrier may hang up sooner
 	defer cancel()
 	for {
-		all, err := s.requests.All(ctx)
+		known, err := s.requests.ByKey(ctx, carrierRequest(name, id))
 		if err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(all, func(doc Request) bool { return doc.Value.Carrier == name && doc.Value.ID == id }); i >= 0 {
-			return s.storePINResult(ctx, all[i].ID, pin)
+		if len(known) > 0 {
+			return s.storePINResult(ctx, known[0].ID, pin)
 		}
 		if !docstore.Sleep(ctx, questionPoll) {
 			return fmt.Errorf("%s has not listed port-out %.80q yet", name, id)

@@ -32,15 +32,17 @@ const (
 // Observe updates the request that a carrier reports. An unknown one that needs an answer gets an
 // order. name is the carrier's configured name, and kind its API.
 func (s *Service) Observe(ctx context.Context, name, kind string, reported *carrier.PortOut) error {
-	known, err := s.requests.All(ctx)
+	known, err := s.requests.ByKey(ctx, carrierRequest(name, reported.ID))
 	if err != nil {
 		return err
 	}
-	known = slices.DeleteFunc(known, func(doc Request) bool { return doc.Value.Carrier != name })
-	if i := slices.IndexFunc(known, func(doc Request) bool { return doc.Value.ID == reported.ID }); i >= 0 {
-		return s.update(ctx, known[i], reported)
+	if len(known) > 0 {
+		return s.update(ctx, known[0], reported)
 	}
 	// An operator may have entered it without the carrier's ID.
+	if known, err = s.requests.ByKey(ctx, carrierRequest(name, "")); err != nil {
+		return err
+	}
 	doc, err := s.findByNumbers(ctx, known, reported, func(r *portout.Request) bool { return couldBe(r, reported) })
 	if err != nil {
 		return err

@@ -64,9 +64,12 @@ type Service struct {
 // New returns a Service and claims its documents in store.
 func New(store *docstore.Store, cfg Config) *Service {
 	finished := func(r *portout.Request) bool { return !r.Owed && !undelivered(r) && r.NextReminder().IsZero() }
-	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished).PartOf(orders.OrderKind), accounts: docstore.Claim[portout.Account](store, accountKind, nil),
-		journal: store.Journal(), log: store.Log(), now: store.Now}
+	keys := func(r *portout.Request) []docstore.Key { return []docstore.Key{carrierRequest(r.Carrier, r.ID)} }
+	return &Service{cfg: cfg, requests: docstore.Claim(store, requestKind, finished).PartOf(orders.OrderKind).IndexBy(keys),
+		accounts: docstore.Claim[portout.Account](store, accountKind, nil), journal: store.Journal(), log: store.Log(), now: store.Now}
 }
+
+func carrierRequest(name, id string) docstore.Key { return docstore.Key{Scope: name, Value: id} }
 
 func undelivered(r *portout.Request) bool { return r.Answer != nil && r.Answer.Told.IsZero() }
 func delivered(r *portout.Request) bool   { return r.Answer != nil && !r.Answer.Told.IsZero() }
