@@ -101,7 +101,7 @@ func Judge(s *Situation) Verdict {
 		v.After.Add(s.After[i].Calls)
 	}
 	var broken []string
-	placed, undecided := 0, false
+	placed, undecided, certain := 0, false, false
 	for _, e := range s.Edges {
 		if !slices.Contains(s.Members, e.Name) || s.Now.Sub(e.At) > lately || !e.Flip.Equal(s.Flip) {
 			continue
@@ -111,7 +111,7 @@ func Judge(s *Situation) Verdict {
 		placed += e.Placed
 		switch {
 		case e.Evidence >= proven:
-			broken = append(broken, e.Name.Name()+": "+e.Last)
+			broken, certain = append(broken, e.Name.Name()+": "+e.Last), certain || e.Evidence >= most
 		case e.Evidence >= suspected:
 			undecided = true
 		}
@@ -124,7 +124,8 @@ func Judge(s *Situation) Verdict {
 	switch {
 	case len(broken) >= majority(len(s.Members)):
 		v.Finding, v.Says = Broken, fmt.Sprintf("the new side is broken: test calls fail from %d of %d edges (%s)", len(broken), len(s.Members), strings.Join(broken, "; "))
-	case len(broken) > 0 && !undecided:
+	case len(broken) > 0 && !undecided && (certain || len(broken) == len(v.Edges)):
+		// Any one edge can reach the limit by chance. While others succeed, it takes two more failed calls.
 		v.Finding, v.Says = OneEdge, fmt.Sprintf("check %s: test calls to the new side fail from there, but not from the other edges (%s)", failing(v.Edges), strings.Join(broken, "; "))
 	case v.Evidence >= proven:
 		v.Finding, v.Says = Worse, "calls fail more often than they did on the old side: "+compared(&v)

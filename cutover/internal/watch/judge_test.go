@@ -77,7 +77,7 @@ func TestSentences(t *testing.T) {
 		{edges: []Edge{tested("edge-1", "...")}, before: Calls{Answered: 60, Failed: 1}, after: answered(24), want: "the new side works: none of the 24 calls since the flip failed"},
 		{before: Calls{Answered: 55, Failed: 5}, after: append([]Second{{flip, Calls{Failed: 1}}}, answered(24)...), want: "the new side works: the failure rate has not increased (1 of 25 since the flip, 5 of 60 before it)"},
 		{before: Calls{Answered: 100}, after: []Second{{flip, Calls{Failed: 50}}}, want: "calls fail more often than they did on the old side: 50 of 50 since the flip, 0 of 100 before it"},
-		{edges: []Edge{tested("edge-1", "....."), tested("edge-2", dark)}, want: "check edge-2: test calls to the new side fail from there, but not from the other edges (edge-2: the final response was 503)"},
+		{edges: []Edge{tested("edge-1", "....."), tested("edge-2", dark+"xx")}, want: "check edge-2: test calls to the new side fail from there, but not from the other edges (edge-2: the final response was 503)"},
 		{edges: []Edge{tested("edge-1", dark), tested("edge-2", dark)}, want: "the new side is broken: test calls fail from 2 of 2 edges (edge-1: the final response was 503; edge-2: the final response was 503)"},
 	} {
 		s := Situation{Now: flip, Flip: flip, Members: []cutover.MemberID{"edge-1", "edge-2"}, Edges: c.edges, Before: c.before, After: c.after}

@@ -49,6 +49,8 @@ func isTurn(now, last time.Time, span time.Duration, self cutover.MemberID, memb
 	if last.Unix()/int64(span/time.Second) == turn {
 		return false
 	}
-	members = slices.Sorted(slices.Values(members))
+	if !slices.IsSorted(members) {
+		members = slices.Sorted(slices.Values(members))
+	}
 	return len(members) > 0 && members[turn%int64(len(members))] == self
 }
