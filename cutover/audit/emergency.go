@@ -49,7 +49,8 @@ func emergency(a *Auditor, d *Decision) (string, bool) {
 func (c *chain) removalNote(d *Decision) string {
 	for _, e := range slices.Backward(c.removals) {
 		if name, _, _ := strings.Cut(e.get("edge"), "~"); name == d.Edge && e.at().Before(d.Interval.Latest) {
-			return fmt.Sprintf("; call %s was handled by %s, an edge that %s had removed from the fleet at %s (%s)", d.Call, d.Edge, e.get("who"), e.at().Format(time.RFC3339), e.get("reason"))
+			who, _, _ := strings.Cut(e.get("who"), "~")
+			return fmt.Sprintf("; call %s was handled by %s, an edge that %s had removed from the fleet at %s (%s)", d.Call, d.Edge, who, e.at().Format(time.RFC3339), e.get("reason"))
 		}
 	}
 	return ""

@@ -179,7 +179,7 @@ func TestAuditNamesCallsOfAnIsolatedEdge(t *testing.T) {
 	a.ctl(0, "rollback", id, "--yes")
 	s.untilCalls(1, "legacy-a", a)
 	s.untilCalls(1, "speakops-a", c)
-	if out, code := s.audit(); code != 4 || !strings.Contains(out, "was handled by edge-3, which") {
+	if out, code := s.audit(); code != 4 || !strings.Contains(out, "was handled by edge-3, an edge that edge-") {
 		t.Errorf("sipedge audit: exit code %d\n%s", code, out)
 	}
 }
