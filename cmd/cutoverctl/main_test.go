@@ -192,6 +192,9 @@ func TestExitCodes(t *testing.T) {
 			t.Errorf("%s: %d %s%s, want %d", c.line, code, out, errs, c.code)
 		}
 	}
+	if code, out, _ := call(t, "help", "hold"); code != exitOK || !strings.Contains(out, "Usage: cutoverctl hold") {
+		t.Errorf("help hold: exit code %d\n%s", code, out)
+	}
 	if code, out, _ := call(t, "--help"); code != exitOK || !strings.Contains(out, "3  edge unreachable") || !strings.Contains(out, "${EDGE_TOKEN}") {
 		t.Errorf("--help: %d\n%s", code, out)
 	}

@@ -89,6 +89,7 @@ func TestCommandLine(t *testing.T) {
 		{nil, exitOK, "Exit codes: 0 success, 1 invalid configuration", ""},
 		{[]string{"--help"}, exitOK, "check", ""},
 		{[]string{"check", "--help"}, exitOK, "--config=FILE", ""},
+		{[]string{"help", "check"}, exitOK, "--config=FILE", ""},
 		{[]string{"check"}, exitUsage, "", "missing flags: --config=FILE"},
 		{[]string{"chek"}, exitUsage, "", "see sipedge --help"},
 		{[]string{"check", "--confg", "x"}, exitUsage, "", "--confg"},

@@ -92,6 +92,9 @@ func run(ctx context.Context, args []string, s streams) (code int) {
 	if len(args) == 0 {
 		_, _ = parser.Parse([]string{"--help"}) // leaves through exit
 	}
+	if args[0] == "help" {
+		args = slices.Concat(args[1:], []string{"--help"})
+	}
 	command, err := parser.Parse(args)
 	if err != nil {
 		fmt.Fprintf(s.Err, "sipedge: %v; see %s --help\n", err, asked(err))
