@@ -56,6 +56,7 @@ func TestSearchAnswersQuestions(t *testing.T) {
 		{"does the edge verify caller ID signatures", "verify signatures"},
 		{"does it work with ElastiCache", "ElastiCache"},
 		{"the FOC date changed", "reschedule"},
+		{"FOC date changed", "cutoverctl reschedule"},
 		{"pause all flips during an outage", "pause every scheduled flip"},
 		{"the port was rejected because of a wrong PIN", "orders reject"},
 		{"how long are CDRs kept", "records.max_bytes"},

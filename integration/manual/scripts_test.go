@@ -6,9 +6,12 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/speakops/sipedge/integration/internal/lab"
 )
 
 // script is what a page assumes has already happened, or happens between its commands.
@@ -84,7 +87,9 @@ var scripts = map[string]script{
 	},
 	"daily": {
 		setup: func(s *site) {
-			s.write("ports.csv", "Number,FOC,Port Time,time_zone,LOA Date,e911,Customer,Losing Carrier\n202-555-0200,2026-03-03,10:45,America/Chicago,2026-02-20,yes,acme,south\n")
+			_, sample, _ := strings.Cut(read(s.t, filepath.Join(lab.Root(), "cmd", "manual", "daily.md")), "```csv\n")
+			sample, _, _ = strings.Cut(sample, "```")
+			s.write("ports.csv", sample)
 		},
 		before: hooks{
 			"cutoverctl request": (*site).planned,
