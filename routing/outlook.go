@@ -76,7 +76,7 @@ var otherwise = map[Because]string{
 	Record:                byCutover,
 	PortPending:           byCutover,
 	PortActive:            "set an override; the port has not settled yet",
-	PortSuspended:         "clear the order's jeopardy or conflict, then " + byCutover,
+	PortSuspended:         "resolve the exception on the order (jeopardy or conflict), then " + byCutover,
 	PortCancelled:         "create a new order or set an override",
 	PortOut:               "set an override; the customer is porting out",
 	SnapbackWaits:         "confirm that the snapback has completed, or set an override",

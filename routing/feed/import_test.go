@@ -134,7 +134,7 @@ func TestMistakesNameFileRowAndColumn(t *testing.T) {
 		{"n.csv", "public_number,routing_authority,override\n+12025550143,legacy,block\n",
 			"n.csv:2: override: found block override with no reason or author or expiry (until), expected \"none\", or one of \"force_legacy\""},
 		{"n.csv", "public_number,routing_authority,override_until\n+12025550143,legacy,\n",
-			"n.csv:2: override: found no value (although other override columns are present), expected \"none\", or one of \"force_legacy\""},
+			"n.csv:2: override: found no value in a row with other override columns, expected \"none\", or one of \"force_legacy\""},
 		{"n.csv", "public_number,routing_authority,override,override_until,override_reason,override_author\n+12025550143,legacy,block,tomorrow,r,a\n", `n.csv:2: override_until: found "tomorrow", expected a timestamp such as 2026-03-01T10:00:00Z`},
 		{"n.jsonl", "7\n", `n.jsonl:1: found "7", expected a JSON object`},
 		{"n.jsonl", `{"public_number": true, "routing_authority": "legacy"}`, "n.jsonl:1: public_number: found true, expected a string"},

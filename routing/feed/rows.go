@@ -326,7 +326,7 @@ func (r *rowReader) add(line int, cells []cell) e164.Span {
 		fail(fieldRoutingAuthority, "nothing", named[fieldRoutingAuthority].want)
 	}
 	if !has(fieldOverride) && slices.ContainsFunc(cells, func(c cell) bool { return strings.HasPrefix(c.name, fieldOverride+"_") }) {
-		fail(fieldOverride, "no value (although other override columns are present)", named[fieldOverride].want)
+		fail(fieldOverride, "no value in a row with other override columns", named[fieldOverride].want)
 	}
 	if !wrong {
 		contradictions(&n, fail)

@@ -146,7 +146,7 @@ func contradictions(n *routing.Number, fail report) {
 	if err := n.Override.Check(); err != nil {
 		fail(fieldOverride, err.Error(), named[fieldOverride].want)
 	} else if n.Override != (routing.Override{}) && n.Override.Kind == routing.OverrideNone {
-		fail(fieldOverride, "no value (although other override columns have values)", named[fieldOverride].want)
+		fail(fieldOverride, "no value in a row with other override values", named[fieldOverride].want)
 	}
 }
 

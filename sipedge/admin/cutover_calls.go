@@ -23,7 +23,7 @@ type CutoverCalls struct {
 	Last    []SideCall    `json:"last,omitempty" doc:"The most recent call routed to each side (legacy and SpeakOps). Exceptions to normal routing, such as failovers, are excluded."`
 	Alone   string        `json:"alone,omitempty" doc:"Why call data from other edges is currently unavailable."`
 	Cursor  string        `json:"cursor,omitempty" doc:"Pass this value in the next request to receive only changes."`
-	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. In that case, the \"seconds\" field omits unchanged entries, and the \"notable\" field is empty unless it has changed."`
+	Changes bool          `json:"changes,omitempty" doc:"True if the response contains only changes. Unchanged entries are then omitted from \"seconds\". The \"notable\" list is either complete or, if unchanged, empty."`
 }
 
 // SideCall is a call that a side got.

@@ -33,7 +33,7 @@ type FleetEdge struct {
 	ClockError float64     `json:"clock_error_seconds"`
 	TableAge   float64     `json:"table_age_seconds"`
 	Committed  uint64      `json:"committed" doc:"The revision number of the cutover schedule that the edge is using."`
-	Prepared   uint64      `json:"prepared,omitempty" doc:"The revision number of a pending schedule change that the edge has saved. Omitted once the edge learns that it was committed or aborted."`
+	Prepared   uint64      `json:"prepared,omitempty" doc:"The revision number of a pending schedule change that the edge has saved. Omitted after that change is committed or aborted."`
 	Acked      *bool       `json:"acknowledged,omitempty" doc:"Whether the edge has acknowledged the pending change to the cutover schedule."`
 	Dialogs    int         `json:"dialogs"`
 	Held       int         `json:"held"`

@@ -72,7 +72,7 @@ func lostPage(edge LostNumbers, in *lostIn) (page LostPage, err error) {
 	if count > maxLostListed {
 		if fetch = in.Limit; in.After != "" || len(in.Filter) > 0 {
 			return page, NewProblem(http.StatusUnprocessableEntity, "invalid",
-				"Redis has lost %d number records, which is too many to filter or paginate; restore them with `cutoverctl numbers reapply`", count)
+				"cannot filter or paginate this list, because too many records (%d) are missing from Redis; restore them with `cutoverctl numbers reapply`", count)
 		}
 	}
 	lost := edge.LostRecords(fetch)

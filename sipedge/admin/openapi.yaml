@@ -953,7 +953,7 @@ components:
           description: Why call data from other edges is currently unavailable.
           type: string
         changes:
-          description: True if the response contains only changes. In that case, the "seconds" field omits unchanged entries, and the "notable" field is empty unless it has changed.
+          description: True if the response contains only changes. Unchanged entries are then omitted from "seconds". The "notable" list is either complete or, if unchanged, empty.
           type: boolean
         cursor:
           description: Pass this value in the next request to receive only changes.
@@ -1864,7 +1864,7 @@ components:
           description: Whether the edge has been declared permanently offline.
           type: boolean
         prepared:
-          description: The revision number of a pending schedule change that the edge has saved. Omitted once the edge learns that it was committed or aborted.
+          description: The revision number of a pending schedule change that the edge has saved. Omitted after that change is committed or aborted.
           format: int64
           minimum: 0
           type: integer

@@ -198,7 +198,7 @@ func (svc *Service) begin(ctx context.Context, by admin.Person, of admin.Restore
 			continue
 		}
 		for i := 0; i < len(next.Members) && err == nil; i++ {
-			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "removed from the fleet for a restore after total data loss", time.Time{})
+			_, err = svc.o.Chain.DeclareOff(ctx, next.Members[i], by.Name, "the site was rebuilt from a backup", time.Time{})
 		}
 		if err == nil {
 			err = svc.o.Chain.Report(ctx, cutover.Report{Member: next.Members[0], Generation: g, Committed: next}, ledger.Head{})

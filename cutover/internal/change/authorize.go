@@ -143,7 +143,7 @@ func (st *State) Describe(p *order.Proposal) []string {
 			if until := st.rollbackDeadline(); !until.IsZero() {
 				limit = ", until " + until.Format(time.RFC3339) + " at the latest"
 			}
-			add("it has not flipped yet; approving now lets a single operator roll it back later%s", limit)
+			add("this approves the rollback in advance: after the flip, one operator can roll back alone%s", limit)
 		}
 	}
 	return lines

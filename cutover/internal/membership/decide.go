@@ -109,5 +109,5 @@ func (s situation) obstacle(o observation, reachable bool) string {
 	case !o.fenceable:
 		return "it was not reachable directly, so it may still be running; see edge.peer_listen"
 	}
-	return "a majority of the fleet has not confirmed that it is down"
+	return "too few other edges have reported it as down"
 }

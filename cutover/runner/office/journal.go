@@ -40,7 +40,7 @@ func (f Office) Verify(ctx context.Context) (admin.JournalVerdict, error) {
 	}
 	for _, g := range v.Gaps {
 		if g.After == "" {
-			view.Gaps = append(view.Gaps, "Redis lost all entries before "+g.Resumes+". To restore them: cutoverctl restore FILE")
+			view.Gaps = append(view.Gaps, "the entries older than "+g.Resumes+" are missing from Redis. To restore them: cutoverctl restore FILE")
 		} else {
 			view.Gaps = append(view.Gaps, "entries up to "+g.After+" were restored from a backup; any entries between that point and "+g.Resumes+" are lost")
 		}

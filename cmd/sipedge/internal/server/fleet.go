@@ -41,7 +41,7 @@ type member struct {
 func openMember(cfg *configs.Edge, rdb redis.UniversalClient, table *routing.Table, loaded func() bool, version string, log *slog.Logger) (m *member, err error) {
 	m = &member{version: version}
 	m.clock, err = clock.New(clock.Options{Path: filepath.Join(cfg.Edge.DataDir, "clock.json"), Jumped: func(j clock.Jump) {
-		log.Error("redis clock jumped; clock uncertainty is increased until all edges resynchronize", "by", j.By, "failover", j.Failover)
+		log.Error("redis clock jumped; calls close to a flip may be delayed or rejected until all edges resynchronize", "by", j.By, "failover", j.Failover)
 	}})
 	if err != nil {
 		log.Warn("cannot read the redis clock; waiting for redis to respond", "error", err)
