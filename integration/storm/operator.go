@@ -164,7 +164,10 @@ func (s *Storm) ask(ctx context.Context, who, what string, change func(ctx conte
 		s.verdict.Promised(string(c.Revision.ID), what)
 	case errors.As(err, &not):
 		s.figures.Refused.Add(1)
-		s.verdict.Refused(string(not.ID), not.Why)
+		// A counted ID that Redis never received, or lost, goes to the next proposal.
+		if !s.broken.counts || !not.Interrupted {
+			s.verdict.Refused(string(not.ID), not.Why)
+		}
 	case errors.As(err, &unsure):
 		s.figures.Unconfirmed.Add(1)
 	}
