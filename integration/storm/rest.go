@@ -84,6 +84,8 @@ func (s *Storm) unrest() string {
 			return fmt.Sprintf("%s has %.8s prepared and does not learn its outcome", e.name, pair.Prepared.ID)
 		case !serves:
 			return fmt.Sprintf("%s does not serve: %s", e.name, why)
+		case pair.Committed == nil: // on standby, an edge serves without a revision of its own
+			return e.name + " has not rejoined the fleet"
 		case p.clock.Status().Error > maxError || p.clock.Status().Former > 0:
 			return fmt.Sprintf("%s: its clock is %+v", e.name, p.clock.Status())
 		case first != nil && first.ID != pair.Committed.ID:
