@@ -101,7 +101,7 @@ func (e *edge) decide(p *proc, slow time.Duration, around bool, numbers ...routi
 	}
 	start := time.Now()
 	at := p.clock.Now()
-	early, _ := s.shop.clocks(start)
+	early, lateAtStart := s.shop.clocks(start)
 	at = s.broken.interval(at)
 	if !s.broken.order {
 		time.Sleep(slow)
@@ -113,6 +113,9 @@ func (e *edge) decide(p *proc, slow time.Duration, around bool, numbers ...routi
 	pair := p.runner.Pair()
 	end := time.Now()
 	_, late := s.shop.clocks(end)
+	if lateAtStart.After(late) { // a recovery has since retired a clock that was ahead
+		late = lateAtStart
+	}
 	for _, n := range numbers {
 		s.figures.Decisions.Add(1)
 		if around {

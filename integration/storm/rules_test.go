@@ -35,7 +35,7 @@ type trial struct {
 var decisive = []trial{
 	{name: "rule 1: edges that still run are removed", breaks: breaks{any: true, evict: true}},
 	{name: "rule 1: a number is in two cutovers", breaks: breaks{any: true}, seed: 2},
-	{name: "rule 1: an id is used twice", breaks: breaks{any: true, counts: true}, seed: 5},
+	{name: "rule 1: an id is used twice", breaks: breaks{any: true, counts: true}, seed: 13},
 	{name: "rule 2: a cutover is dropped before it is over", weather: storied("hasty settling"), want: "drops", quick: true},
 	{name: "rule 2: a step that is behind is changed", weather: storied("a past that changes"), want: "P1", quick: true},
 	{name: "rule 3: acknowledgements count after the deadline", weather: storied("within the guard"), want: "late"},

@@ -311,7 +311,7 @@ func actedTooSoon(t *tale) {
 // aborted: the others commit it.
 func oldAnswer(t *tale) {
 	t.b.taping(true)
-	time.Sleep(second)
+	time.Sleep(6 * second) // an idle edge reads the full status every five seconds
 	tape := t.b.taping(false)
 	t.c.lose("ack")
 	at, x := t.arms(t.a, 4*second)

@@ -56,7 +56,7 @@ func zombiesClock(t *tale) {
 	at, x := t.arms(t.a, 7*second)
 	t.knows(x, t.a, t.b, t.c)
 	t.shop.mu.Lock()
-	was.ahead -= 2 * second
+	was.ahead -= 900 * time.Millisecond // an edge ignores any clock that is off by more than a second
 	t.shop.mu.Unlock()
 	t.c.mu.Lock()
 	t.c.route = was

@@ -40,8 +40,8 @@ func (s *Storm) tell() bool {
 	t := &tale{s, s.edges[0], s.edges[1], s.edges[2]}
 	func() {
 		defer func() {
-			if why, is := recover().(stuck); is {
-				s.verdict.Fault("%s%s", untold, why)
+			if why := recover(); why != nil { // stuck, or a bug in the story
+				s.verdict.Fault("%s%v", untold, why)
 			}
 		}()
 		t.rests()
