@@ -84,7 +84,7 @@ func (l *Ledger) Propose(ctx context.Context, p Proposal) (Proposed, error) {
 			case "stale":
 				err = &StaleError{p.Revision.Previous, cutover.RevisionID(refused.text["committed"]), refused.number("committed_number")}
 			case "aborted":
-				err = &AbortedError{p.Revision.ID, refused.text["why"]}
+				err = &AbortedError{p.Revision.ID, abortReason(refused.text["why"])}
 			}
 			return Proposed{}, fmt.Errorf("while proposing a change: %w", err)
 		}
@@ -125,7 +125,7 @@ func outcomeError(s step, id cutover.RevisionID, err error) error {
 	}
 	switch a.word {
 	case "aborted":
-		err = &AbortedError{id, a.text["why"]}
+		err = &AbortedError{id, abortReason(a.text["why"])}
 	case "committed":
 		err = &CommittedError{id}
 	case "unknown":

@@ -175,7 +175,7 @@ func TestRule3OnlyMembersInTimeCommit(t *testing.T) {
 			t.Fatalf("%+v", s)
 		}
 		var aborted *AbortedError
-		if _, err := l.Ack(ctx, anyGeneration, edgeA, n.ID); !errors.As(err, &aborted) || !strings.Contains(err.Error(), "nobody answered") {
+		if _, err := l.Ack(ctx, anyGeneration, edgeA, n.ID); !errors.As(err, &aborted) || aborted.Why != "nobody answered" {
 			t.Fatalf("%v", err)
 		}
 		if _, err := l.Propose(ctx, Proposal{Previous: r, Revision: n}); !errors.As(err, &aborted) {
