@@ -41,7 +41,9 @@ func TestAFloodIsSeenInAnyQueue(t *testing.T) {
 			flood, calm := callUntilTheEnd(t, b.network, outside, 20), callUntilTheEnd(t, "udp", other, 1)
 			callUntilTheEnd(t, b.network, outside, 1) // another socket or connection of the flooded listener
 			lab.Until(t, patience, "refusals of the flood, and their effect on the other trunk", func() bool {
-				return flood.refused.Load() > 1000 && calm.carried.Load() > 0 && (!b.responses || calm.refused.Load() > 0)
+				// With a shared queue, the other trunk gets a twentieth of the flood's refusals, not a stray few.
+				refused := flood.refused.Load()
+				return refused > 1000 && calm.carried.Load() > 0 && (!b.responses || calm.refused.Load() > refused/100)
 			})
 			if got := calm.refused.Load(); (got > 0) != b.responses || calm.carried.Load() == 0 {
 				t.Errorf("of the other trunk's calls %d were refused and %d carried", got, calm.carried.Load())
