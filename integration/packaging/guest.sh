@@ -87,4 +87,4 @@ sipp -nostdin -sf uas_answered.xml -i 127.0.0.1 -p 5070 -key gateway legacy-a -a
 package deb 'dpkg -i' 'dpkg -r'
 package rpm 'rpm -U --nodeps' 'rpm -e' # rpm does not know of the shell that dpkg has installed
 compose
-echo "every step has passed"
+printf '\nevery step has passed\n' # docker-compose does not end its last line
