@@ -41,7 +41,7 @@ type options struct {
 	Finished  int           `default:"30000" help:"Finished orders to compare with an empty system; 0 skips this part."`
 	Operators int           `default:"10" help:"Operators who arm at the same time; 0 skips this part."`
 	Samples   int           `default:"25" help:"Plans and armings in each scenario."`
-	Idle      time.Duration `default:"10s" help:"Duration of each idle measurement."`
+	Idle      time.Duration `default:"30s" help:"Duration of each idle measurement."`
 	Edge      string        `env:"SIPEDGE_BIN" type:"path" help:"The sipedge binary; by default it is built."`
 	Baseline  string        `type:"existingfile" help:"The sipedge binary of an earlier release with which to compare the time from a change to its effect."`
 	Dir       string        `type:"path" help:"An empty directory in which to keep data and logs."`
