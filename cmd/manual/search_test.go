@@ -57,6 +57,8 @@ func TestSearchAnswersQuestions(t *testing.T) {
 		{"does it work with ElastiCache", "ElastiCache"},
 		{"the FOC date changed", "reschedule"},
 		{"FOC date changed", "cutoverctl reschedule"},
+		{"verify flip", "flip worked on every edge"},
+		{"where number routes", "cutoverctl explain"},
 		{"pause all flips during an outage", "pause every scheduled flip"},
 		{"the port was rejected because of a wrong PIN", "orders reject"},
 		{"how long are CDRs kept", "records.max_bytes"},
