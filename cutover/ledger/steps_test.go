@@ -166,7 +166,7 @@ func TestRule3OnlyMembersInTimeCommit(t *testing.T) {
 		}
 		// Rule 4: anybody aborts it now, and twice is as good as once.
 		for range 2 {
-			if _, err := l.Abort(ctx, anyGeneration, n.ID, string(edgeA), Overdue, "nobody answered"); err != nil {
+			if _, err := l.Abort(ctx, anyGeneration, n.ID, string(edgeA), Overdue, "timed out"); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -175,7 +175,7 @@ func TestRule3OnlyMembersInTimeCommit(t *testing.T) {
 			t.Fatalf("%+v", s)
 		}
 		var aborted *AbortedError
-		if _, err := l.Ack(ctx, anyGeneration, edgeA, n.ID); !errors.As(err, &aborted) || aborted.Why != "nobody answered" {
+		if _, err := l.Ack(ctx, anyGeneration, edgeA, n.ID); !errors.As(err, &aborted) || aborted.Why != "timed out" {
 			t.Fatalf("%v", err)
 		}
 		if _, err := l.Propose(ctx, Proposal{Previous: r, Revision: n}); !errors.As(err, &aborted) {
