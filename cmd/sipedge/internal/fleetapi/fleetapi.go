@@ -85,7 +85,8 @@ func (l *Line) Run(ctx context.Context) error {
 	var answering sync.WaitGroup
 	defer answering.Wait()
 	failing := false
-	for after := "$"; ctx.Err() == nil; {
+	// Start from the beginning: "$" would skip a request sent between two reads. take ignores expired ones.
+	for after := "0"; ctx.Err() == nil; {
 		got, err := l.rdb.XRead(ctx, &redis.XReadArgs{Streams: []string{l.asked(), after}, Count: maxBusy, Block: listenFor}).Result()
 		if err != nil && !errors.Is(err, redis.Nil) {
 			if ctx.Err() == nil && !failing {

@@ -6,11 +6,13 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"go.uber.org/goleak"
 
+	"github.com/speakops/sipedge/integration/testenv"
 	"github.com/speakops/sipedge/sipedge/admin"
 )
 
@@ -55,18 +57,24 @@ func TestAnEdgeLooksAtAnother(t *testing.T) {
 	}
 	for _, edge := range []string{"edge-1", "edge-2"} {
 		want := edge + " hears anna, operator, /v1/calls?failed=true"
-		// A question that comes before an edge listens is lost, and asked again.
-		var got string
-		var err error
-		for range 5 {
-			if got, err = ask(edge, http.MethodGet, "/v1/calls?failed=true"); err == nil {
-				break
-			}
-		}
-		if got != want {
+		if got, err := ask(edge, http.MethodGet, "/v1/calls?failed=true"); got != want {
 			t.Errorf("%q %v, want %q", got, err, want)
 		}
 	}
+
+	// A request that is sent while the other edge is between two reads must not be lost.
+	store.FlushAll()
+	answered := make(chan error, 1)
+	go func() {
+		_, err := ask("edge-3", http.MethodGet, "/v1/status")
+		answered <- err
+	}()
+	testenv.Until(t, time.Minute, "the request", func() bool { return store.Exists(one.asked()) })
+	open("edge-3")
+	if err := <-answered; err != nil {
+		t.Errorf("request sent before the edge's first read: %v", err)
+	}
+
 	if _, err := ask("edge-2", http.MethodPost, "/v1/reload"); err == nil {
 		t.Error("another edge was changed")
 	}
