@@ -126,6 +126,8 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 		t.Errorf("readyz: %d", res.StatusCode)
 	}
 	t.Run("calls", func(t *testing.T) {
+		var calls sync.WaitGroup // not t.Parallel, which would place only as many calls as there are cores
+		defer calls.Wait()
 		for _, c := range []struct {
 			to, override string
 			code         int
@@ -145,13 +147,14 @@ func TestDevCarriesEveryDemoCall(t *testing.T) {
 			{"+12025550130", "", 404, "", `refused +404 +port_cancelled\n`},
 			{"+12025559999", "", 404, "", `refused +404 +number_unknown\n`},
 		} {
-			t.Run(c.to+c.override, func(t *testing.T) {
-				t.Parallel()
-				r, err := place(t.Context(), t, edge, c.to, c.override, nil)
-				if err != nil || r.Code != c.code || r.Gateway != c.gateway || r.Answered() != (r.Heard > 0) {
-					t.Errorf("%+v, %v; want %d by %q\n%s", r, err, c.code, c.gateway, out)
-				}
-				out.shows(t, `\+12025550199 +-> \`+c.to+` +`+c.line)
+			calls.Go(func() {
+				t.Run(c.to+c.override, func(t *testing.T) {
+					r, err := place(t.Context(), t, edge, c.to, c.override, nil)
+					if err != nil || r.Code != c.code || r.Gateway != c.gateway || r.Answered() != (r.Heard > 0) {
+						t.Errorf("%+v, %v; want %d by %q\n%s", r, err, c.code, c.gateway, out)
+					}
+					out.shows(t, `\+12025550199 +-> \`+c.to+` +`+c.line)
+				})
 			})
 		}
 	})
@@ -326,7 +329,7 @@ func TestDevPlacesACall(t *testing.T) {
 	}{
 		{[]string{"--call", "+12025550100", "--talk", "200ms"}, exitOK,
 			`(?s)caller -> edge     INVITE \+12025550100\n.*legacy via legacy-a, then legacy-b\n +port_pending: .*180 Ringing\n.*200 OK\n.*ACK\n.*BYE\n.*200 OK \(BYE\)\n.*answered by legacy-a; \d+ audio packets`, ""},
-		{[]string{"--call", "+12025550100", "--talk", "0s", "--override", "speakops"}, exitOK, `(?s)speakops via speakops-a\n +test_override: .*answered by speakops-a`, ""},
+		{[]string{"--call", "+12025550100", "--talk", "0s", "--override", "speakops"}, exitOK, `(?s)speakops via speakops-a\n +test_override: .*answered by speakops-a; (no audio|\d\d? audio packets) received`, ""},
 		{[]string{"--call", "+12025550140"}, exitFailed, `486 Busy Here`, "sipedge: +12025550140 was not answered: 486 Busy Here\n"},
 		{[]string{"--call", "+12025559999", "--from", "+442079460100"}, exitFailed, `(?s)\+442079460100 calls .*this number has no record.*404 Not Found   Q\.850;cause=1;text="number_unknown"`,
 			`404 Not Found; Reason: Q.850;cause=1;text="number_unknown"`},

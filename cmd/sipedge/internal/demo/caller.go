@@ -39,6 +39,7 @@ func Place(ctx context.Context, c Call) (Result, error) {
 	report, err := testcall.Place(ctx, testcall.Call{
 		Edge: c.Via.String(), Local: c.Via.Addr(), // the edge is on this machine
 		To: c.To.String(), From: c.From.String(), Override: c.Override, Ring: longRing, Talk: c.Talk, Saw: c.Saw,
+		Sound: testcall.Sound{Silent: c.Talk == 0}, // otherwise 0 selects the default duration
 	})
 	if err != nil {
 		return Result{}, err
