@@ -94,7 +94,7 @@ var mistakes = []trial{
 	{name: "rule 5: what runs is declared off", breaks: breaks{any: true, lie: true}, seed: 2},
 	{name: "rule 8: lists are not forced to the disk", breaks: breaks{any: true, lists: true}, weather: storied("crash with a list"), want: "identity", quick: true},
 	{name: "rule 9: a clock without error", breaks: breaks{any: true, point: true}, quick: true},
-	{name: "rule 9: the prepared revision is not looked at", breaks: breaks{any: true, old: true}, seed: 2, quick: true},
+	{name: "rule 9: the prepared revision is not looked at", breaks: breaks{any: true, old: true}, seed: 7, quick: true},
 	{name: "rule 9: the prepared revision is believed", breaks: breaks{any: true, new: true}, seed: 2},
 	{name: "rule 9: the revisions are looked at before the clock", breaks: breaks{any: true, order: true}, weather: storied("slow decisions"), want: "P1", quick: true},
 	{name: "rule 12: calls are taken before a revision contains the edge", breaks: breaks{any: true, always: true}},

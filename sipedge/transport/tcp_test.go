@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/netip"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -92,6 +93,8 @@ func TestTCPPing(t *testing.T) {
 
 func TestTCPBrokenFramingIsAnsweredAndClosed(t *testing.T) {
 	good := string(request("OPTIONS", 0))
+	var cases sync.WaitGroup // most cases wait a second for the close
+	defer cases.Wait()
 	for name, c := range map[string]struct{ msg, say, told string }{
 		"no length":       {strings.Replace(good, "Content-Length: 0\r\n", "", 1), " 400 ", "refused 400"},
 		"negative length": {strings.Replace(good, "Length: 0", "Length: -1", 1), " 400 ", "refused 400"},
@@ -103,22 +106,24 @@ func TestTCPBrokenFramingIsAnsweredAndClosed(t *testing.T) {
 		"HTTP":            {"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "", ""},
 		"endless head":    {good[:40] + strings.Repeat("a", 70000), "", ""},
 	} {
-		t.Run(name, func(t *testing.T) {
-			r := &recorder{answer: true}
-			l := start(t, Options{Listeners: listeners("tcp 127.0.0.1:0")}, r)
-			conn := dialTCP(t, l.Addr(0))
-			io.WriteString(conn, c.msg)
-			io.WriteString(conn, good) // must not be taken for a message
-			if c.told != "" {
-				r.want(t, c.told)
-			}
-			got := closed(t, conn)
-			if c.say != "" && !strings.HasPrefix(got, "SIP/2.0"+c.say) || c.say == "" && got != "" {
-				t.Errorf("it said %q", got)
-			}
-			if s := r.want(t, "lost"); !errors.Is(s.err, ErrGarbage) {
-				t.Errorf("lost: %v", s.err)
-			}
+		cases.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				r := &recorder{answer: true}
+				l := start(t, Options{Listeners: listeners("tcp 127.0.0.1:0")}, r)
+				conn := dialTCP(t, l.Addr(0))
+				io.WriteString(conn, c.msg)
+				io.WriteString(conn, good) // must not be taken for a message
+				if c.told != "" {
+					r.want(t, c.told)
+				}
+				got := closed(t, conn)
+				if c.say != "" && !strings.HasPrefix(got, "SIP/2.0"+c.say) || c.say == "" && got != "" {
+					t.Errorf("it said %q", got)
+				}
+				if s := r.want(t, "lost"); !errors.Is(s.err, ErrGarbage) {
+					t.Errorf("lost: %v", s.err)
+				}
+			})
 		})
 	}
 }
