@@ -105,8 +105,8 @@ func report(t *testing.T, d *desk, befell map[string]int, v *judge.Verdict) {
 			t.Logf("%s: %d %s", m.what, m.of[k], k)
 		}
 	}
-	t.Logf("%d calls, %d answered, %d of them ended by a BYE and %d by one whose answer was lost; %d decisions, %d held (the longest %s); %d revisions committed; %d steps happened; porcupine took %d reads and writes",
-		v.Calls, v.Answered, v.Ended, v.Unanswered, v.Decisions, v.Held, v.LongestHold, v.Revisions, v.Turns, v.Checked)
+	t.Logf("%d calls, %d answered, %d of them ended by a BYE and %d by one whose answer was lost; %d decisions, %d held (the longest %s); %d revisions committed, and %d more missing from the journal after failovers; %d steps happened; porcupine took %d reads and writes",
+		v.Calls, v.Answered, v.Ended, v.Unanswered, v.Decisions, v.Held, v.LongestHold, v.Revisions, v.Lost, v.Turns, v.Checked)
 }
 
 // evidenceIn waits until the edges' copies of the journal have what the store has,

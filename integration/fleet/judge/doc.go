@@ -77,6 +77,7 @@ type Verdict struct {
 	LongestHold            time.Duration
 	Decisions              int
 	Revisions              int            // committed
+	Lost                   uint64         // committed revisions whose journal entries a failover lost
 	Aborted                map[string]int // by why
 	Turns                  int            // steps that have happened
 	Checked                int            // reads and writes that porcupine found linearizable

@@ -121,7 +121,7 @@ func (v *Verdict) schedule(entries []Entry) *schedule {
 	slices.SortFunc(s.chain, func(a, b *revision) int { return int(a.Number) - int(b.Number) })
 	for i, r := range s.chain {
 		if i > 0 {
-			v.follows(s.chain[i-1], r)
+			v.follows(s.chain[i-1], r, s.all[r.Previous])
 		}
 		for _, c := range r.Schedule {
 			s.final[c.ID] = c
@@ -197,9 +197,14 @@ func earliest(a, b time.Time) time.Time {
 	return a
 }
 
-// follows checks one link of the chain.
-func (v *Verdict) follows(was, next *revision) {
-	if next.Number != was.Number+1 || next.Previous != was.ID {
+// follows checks one link of the chain. parent is the revision that next names as its
+// predecessor, or nil if the journal does not mention it.
+func (v *Verdict) follows(was, next, parent *revision) {
+	// A failover can lose commits before any edge copies them. Recovery records only the last one.
+	lost := next.recovered && next.Number > was.Number+1 && (parent == nil || parent.aborted.IsZero() && parent.Number == next.Number-1)
+	if lost {
+		v.Lost += next.Number - was.Number - 1
+	} else if next.Number != was.Number+1 || next.Previous != was.ID {
 		v.breaks("P2", "revision %d (%s) follows %s, and what was committed before it is %d (%s)", next.Number, next.ID, next.Previous, was.Number, was.ID)
 	}
 	for i := range was.Schedule {
@@ -211,7 +216,10 @@ func (v *Verdict) follows(was, next *revision) {
 		// What a recovery commits had been prepared by all, and perhaps committed in the
 		// store that was lost: only that it was proposed in time is known.
 		word, since := "committed", next.committed
-		if next.recovered {
+		switch {
+		case lost: // any of the lost revisions may have made the change
+			word, since = "preceded by a commit", was.committed
+		case next.recovered:
 			word, since = "proposed", next.proposed
 		}
 		if d := differs(before, after); !d.IsZero() && !d.After(since) {
