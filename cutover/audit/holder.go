@@ -135,6 +135,9 @@ func (a *Auditor) byHolder() {
 func (a *Auditor) asRevised(d *Decision) bool {
 	k := a.chain.committed[d.Revision]
 	if k == nil {
+		if a.chain.wasLost(d.Revision) {
+			return true // later revisions contain its history
+		}
 		if d.Revision > a.chain.last {
 			a.unproved("calls decided by a revision that is later than all in the journal")
 			return false

@@ -88,6 +88,7 @@ type chain struct {
 	bodies    map[string]*body    // by revision id
 	committed map[uint64]*commit  // by number
 	last      uint64              // highest committed number
+	lost      []gap               // commits that a failover lost
 	lives     map[string][]*life  // by number, in order
 	all       []*life
 
@@ -141,6 +142,14 @@ type commit struct {
 	id string
 }
 
+// gap is the revisions between two committed ones. Edges copy the journal once a second, so a
+// failover can lose commits that no edge has copied. Recovery records only the last of them.
+type gap struct{ after, before uint64 }
+
+func (c *chain) wasLost(revision uint64) bool {
+	return slices.ContainsFunc(c.lost, func(g gap) bool { return g.after < revision && revision < g.before })
+}
+
 // life is one cutover, from the revision that brought it to the one that dropped it.
 type life struct {
 	cutover, list string
@@ -185,8 +194,13 @@ func (a *Auditor) readChain() {
 	for _, e := range deltas { // last, because a predecessor may be known only from a later report
 		c.learnChanges(e)
 	}
-	for _, n := range slices.Sorted(maps.Keys(c.committed)) {
+	numbers := slices.Sorted(maps.Keys(c.committed))
+	for i, n := range numbers {
 		k := c.committed[n]
+		if i > 0 && numbers[i-1] < n-1 && k.get("because") == "recovery" {
+			c.lost = append(c.lost, gap{numbers[i-1], n})
+			a.unproved("failovers that lost revisions from the journal (their calls were checked against later revisions)")
+		}
 		if e := aborted[k.id]; e != nil {
 			a.found("committed_and_aborted", []string{k.Where, e.Where}, "revision %d (%s) was both committed and aborted", n, k.id)
 		}
