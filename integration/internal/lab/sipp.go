@@ -66,6 +66,7 @@ func (l *Lab) sipp(name, scenario string, port int, args ...string) *Sipp {
 	aside := testenv.Ports(l.T, 12)
 	argv := []string{"sipp", "-sf", filepath.Join(Root(), "integration", "sipp", scenario+".xml"), "-p", strconv.Itoa(port),
 		"-cp", strconv.Itoa(aside), "-mp", strconv.Itoa(aside + 2), "-nostdin",
+		"-buff_size", "4194304", // with the default 64 KiB, SIPp drops responses when the machine stalls briefly
 		"-trace_stat", "-stf", s.Stats, "-fd", "1", "-trace_err", "-error_file", s.Err, "-trace_logs", "-log_file", s.Log}
 	if !has(args, "-i") {
 		argv = append(argv, "-i", "127.0.0.1")
