@@ -3,6 +3,7 @@
 package siege
 
 import (
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -26,10 +27,11 @@ func TestSiege(t *testing.T) {
 				defer close(done)
 				a.run(f, stop, &sent)
 			}()
+			end := sync.OnceFunc(func() { close(stop); <-done })
+			defer end() // after a failure, the attack must not continue into the next one
 			p99 := f.trusted(t)
 			most := f.edge.RSS()
-			close(stop)
-			<-done
+			end()
 			time.Sleep(settle)
 			t.Logf("%d sent (%.0f a second): trusted calls p99 below %d ms (alone %d), memory %d MiB (base %d), dropped %s",
 				sent.Load(), float64(sent.Load())/f.d.Seconds(), p99, alone, most>>20, base>>20, f.dropped(t, a.counts))
