@@ -25,7 +25,7 @@ import (
 // the kernel. The time of caller and gateway is left out.
 func BenchmarkCall(b *testing.B) {
 	e := newBenchEdge(b, "")
-	e.measure(func() {
+	e.measure(b, func() {
 		e.invite()
 		e.respond(180, "")
 		e.respond(200, benchSDP)
@@ -41,7 +41,7 @@ func BenchmarkRefusal(b *testing.B) {
 	e := newBenchEdge(b, ", limits: { concurrent: 1 }")
 	e.invite()
 	e.respond(200, benchSDP) // this call stays up
-	e.measure(func() {
+	e.measure(b, func() {
 		e.invite()
 		e.wantLast("SIP/2.0 503")
 		e.request("ACK", benchNumber, "0", "1", e.parse(e.toCaller).Value(message.KTo))
@@ -73,7 +73,7 @@ limits: { per_number: { cps: 0, concurrent: 0 } }
 // benchEdge is an edge whose caller and gateway are played on the benchmark's goroutine.
 type benchEdge struct {
 	benchSocket
-	b        *testing.B
+	tb       testing.TB
 	edge     *Edge
 	calls    int64
 	spent    time.Duration // in the edge
@@ -81,13 +81,13 @@ type benchEdge struct {
 	text     []byte
 }
 
-func newBenchEdge(b *testing.B, limits string) *benchEdge {
-	b.Helper()
+func newBenchEdge(tb testing.TB, limits string) *benchEdge {
+	tb.Helper()
 	config, _, err := configs.Parse("edge.yaml", []byte(strings.Replace(benchConfig, "LIMITS", limits, 1)), os.LookupEnv, os.ReadFile)
 	if err != nil {
-		b.Fatal(err)
+		tb.Fatal(err)
 	}
-	e := &benchEdge{b: b}
+	e := &benchEdge{tb: tb}
 	p := Parts{
 		Config: config, Table: new(routing.Table), Freshness: new(routing.Freshness), Clock: machineClock{}, Net: &e.benchSocket, Log: slog.New(slog.DiscardHandler),
 		Keeper: discarded{}, Encoder: &records.Encoder{Edge: "bench"}, Decisions: discarded{}, CDRs: discarded{},
@@ -96,13 +96,13 @@ func newBenchEdge(b *testing.B, limits string) *benchEdge {
 	p.Table.Put(routing.Number{PublicNumber: 12025550143, RoutingAuthority: routing.SpeakOps, PortingState: routing.Settled, Revision: 1})
 	p.Freshness.Confirm(time.Now())
 	if e.edge, err = New(p); err == nil {
-		err = e.edge.Open(b.Context())
+		err = e.edge.Open(tb.Context())
 	}
 	if err != nil {
-		b.Fatal(err)
+		tb.Fatal(err)
 	}
 	e.edge.state.Store(serving)
-	b.Cleanup(e.edge.shards[0].close)
+	tb.Cleanup(e.edge.shards[0].close)
 	return e
 }
 
@@ -119,16 +119,16 @@ func (discarded) Answered(*records.Dialog) error { return nil }
 func (discarded) Ended(records.CallID)           {}
 func (discarded) Close(context.Context) error    { return nil }
 
-func (e *benchEdge) measure(call func()) {
+func (e *benchEdge) measure(b *testing.B, call func()) {
 	for range 20_000 { // until the ladders' ring has come round
 		call()
 	}
 	e.spent = 0
-	e.b.ReportAllocs()
-	for e.b.Loop() {
+	b.ReportAllocs()
+	for b.Loop() {
 		call()
 	}
-	e.b.ReportMetric(float64(e.spent)/float64(e.b.N), "ns/op")
+	b.ReportMetric(float64(e.spent)/float64(b.N), "ns/op")
 }
 
 // receive does what a socket's reader does with a datagram.
@@ -136,7 +136,7 @@ func (e *benchEdge) receive(from netip.AddrPort, raw []byte) {
 	e.text = raw
 	at, f := time.Now(), transport.Flow{Peer: from}
 	if (sink{e.edge}).Standing(f, nil) == transport.Stranger || gate.Datagram(raw).Action != gate.Pass || e.in.Parse(raw) != nil {
-		e.b.Fatalf("the edge does not take:\n%s", raw)
+		e.tb.Fatalf("the edge does not take:\n%s", raw)
 	}
 	sink{e.edge}.Receive(f, &e.in, at)
 	e.spent += time.Since(at)
@@ -144,13 +144,13 @@ func (e *benchEdge) receive(from netip.AddrPort, raw []byte) {
 
 func (e *benchEdge) wantLast(begins string) {
 	if !bytes.HasPrefix(e.toCaller, []byte(begins)) {
-		e.b.Fatalf("the caller got no %s, but:\n%s", begins, e.toCaller)
+		e.tb.Fatalf("the caller got no %s, but:\n%s", begins, e.toCaller)
 	}
 }
 
 func (e *benchEdge) parse(raw []byte) *message.Message {
 	if err := e.read.Parse(raw); err != nil {
-		e.b.Fatalf("%v:\n%s", err, raw)
+		e.tb.Fatalf("%v:\n%s", err, raw)
 	}
 	return &e.read
 }
