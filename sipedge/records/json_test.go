@@ -144,7 +144,7 @@ func TestMaskHidesEveryDigitOfWhatWasDialled(t *testing.T) {
 // Whatever comes from the wire, the line stays one line of printable ASCII, and
 // a reader gets back what was sent, as far as it was text.
 func FuzzText(f *testing.F) {
-	for _, s := range []string{"", "a\r\nb", "\x00\x7f\x1b[31m", `"\`, "\u202e\u2028é€😀", "\xff\xfe\xc3", strings.Repeat("é", 200)} {
+	for _, s := range []string{"", "a\r\nb", "\x00\x7f\x1b[31m", `"\`, "\u202e\u2028é€😀", "\xff\xfe\xc3", strings.Repeat("é", 200), strings.Repeat("a", maxText-1) + "é"} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, s []byte) {
@@ -161,8 +161,9 @@ func FuzzText(f *testing.F) {
 			t.Fatalf("%v in %q", err, line)
 		}
 		want := replaced(s)
-		if len(s) > maxText {
-			if len(got.Call) > 3*maxText+3 || !strings.HasSuffix(got.Call, "...") || !strings.HasPrefix(want, got.Call[:len(got.Call)-3]) {
+		// A character that starts within the limit is kept whole.
+		if _, last := utf8.DecodeLastRune(s); len(s)-last >= maxText {
+			if len(got.Call) > 3*(maxText-1)+utf8.UTFMax+len("...") || !strings.HasSuffix(got.Call, "...") || !strings.HasPrefix(want, got.Call[:len(got.Call)-3]) {
 				t.Fatalf("%q was cut to %q", s, got.Call)
 			}
 		} else if got.Call != want {
