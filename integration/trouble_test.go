@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -98,7 +99,6 @@ func setDownAfter(t *testing.T, sentinel string, d time.Duration) {
 // trouble is everything that can befall a master, and then its end.
 func trouble(t *testing.T, sentinel string, master, replica *lab.Redis) {
 	t.Helper()
-	setDownAfter(t, sentinel, patience) // after an early failover, the flush would hit the wrong server
 	ctx := context.Background()
 	c := master.Client()
 	defer c.Close()
@@ -119,9 +119,14 @@ func trouble(t *testing.T, sentinel string, master, replica *lab.Redis) {
 	master.Kill()
 	at := replica.Client()
 	defer at.Close()
+	monitor := redis.NewSentinelClient(&redis.Options{Addr: sentinel})
+	defer monitor.Close()
 	lab.Until(t, patience, "the failover", func() bool {
-		return strings.Contains(at.Info(ctx, "replication").Val(), "role:master")
+		return strings.Contains(at.Info(ctx, "replication").Val(), "role:master") &&
+			slices.Contains(monitor.GetMasterAddrByName(ctx, "numbers").Val(), strconv.Itoa(replica.Port))
 	})
+	// If the new master stalls, Sentinel must not fail over again: the next steps would target the wrong server.
+	setDownAfter(t, sentinel, patience)
 	time.Sleep(time.Second)
 	master.Start(t) // empty, and for a moment it calls itself master
 	time.Sleep(500 * time.Millisecond)
