@@ -105,22 +105,16 @@ func (f *field) write(t *testing.T) {
 
 // trusted carries the trusted trunk's calls for the time of an attack and returns
 // the 99th percentile of INVITE to 180 in ms, as the end of SIPp's range.
-func (f *field) trusted(t *testing.T) int {
+func (f *field) trusted(t *testing.T) (int, error) {
 	t.Helper()
 	n := int(f.d.Seconds() * float64(f.rate()))
 	s := f.For(t).CallAt("127.0.0.1", "uac_siege", "-inf", f.csv, "-r", strconv.Itoa(f.rate()), "-m", strconv.Itoa(n), "-d", "50", "-l", "4000",
 		"-timeout", fmt.Sprintf("%ds", int(f.d.Seconds())+40), "-timeout_error", "-recv_timeout", "8000")
-	defer func() {
-		if t.Failed() {
-			text, _ := os.ReadFile(s.Err)
-			t.Logf("%.2000s\n%.2000s", text, f.edge.Text())
-		}
-	}()
-	st := s.PassedWithin(f.d + 50*time.Second)
-	if st.Calls != n || st.Failed != 0 {
-		t.Fatalf("%+v of %d calls", st, n)
+	if code, st := s.DoneWithin(f.d + 50*time.Second); code != 0 || st.Calls != n || st.Failed != 0 {
+		text, _ := os.ReadFile(s.Err)
+		return 0, fmt.Errorf("SIPp exit code %d, %+v of %d calls:\n%.2000s", code, st, n, text)
 	}
-	return percentile(t, s.Stats, n)
+	return percentile(t, s.Stats, n), nil
 }
 
 // percentile reads the ranges of SIPp's statistics.
