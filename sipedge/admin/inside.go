@@ -83,8 +83,8 @@ func (i Inside) Mount(prefix string, h http.Handler) {
 	})
 	// A browser that was given only host and port is shown the way. Programs get the
 	// same answer as at any path where nothing is.
-	i.server.mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
-		if strings.Contains(r.Header.Get("Accept"), "text/html") {
+	i.server.mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet && strings.Contains(r.Header.Get("Accept"), "text/html") {
 			http.Redirect(w, r, prefix, http.StatusSeeOther)
 			return
 		}

@@ -59,7 +59,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // words and without its redirects.
 func (s *Server) find(w *begun, r *http.Request) error {
 	none := nothingThere()
-	if path.Clean(r.URL.Path) != strings.TrimSuffix(r.URL.Path, "/") {
+	if clean := path.Clean("/" + r.URL.Path); r.URL.Path != clean && r.URL.Path != strings.TrimSuffix(clean, "/")+"/" {
 		return none
 	}
 	handler, pattern := s.mux.Handler(r)
