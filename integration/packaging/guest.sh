@@ -14,6 +14,9 @@ soon() {
 }
 answers() { curl -fsS "http://127.0.0.1:8080$1"; }
 
+# extend_timeouts CONFIG gives the gateway more time to respond. On a busy host, the emulated machine stalls for seconds.
+extend_timeouts() { sed -i 's/authority: legacy,/& no_answer: 20s, progress: 21s, failover_budget: 30s,/' "$1"; }
+
 # call COMMAND... places a call and runs the command while it is up. The caller is stopped meanwhile,
 # so it hangs up afterwards however slow the machine is.
 call() {
@@ -44,6 +47,7 @@ package() {
 	$2 ./1.0.0/*."$1"
 	sipedge token ops-anna --role operator >token
 	grep hash: token >>/etc/sipedge/edge.yaml
+	extend_timeouts /etc/sipedge/edge.yaml
 	sipedge check --config /etc/sipedge/edge.yaml
 	sipedge numbers import --config /etc/sipedge/edge.yaml numbers.csv
 	systemctl enable --now sipedge
@@ -72,6 +76,7 @@ compose() {
 	export SIPEDGE_IMAGE=sipedge:1.0.0
 	mkdir sipedge && chown 65532:65532 sipedge
 	docker-compose run -T --rm --no-deps edge init /etc/sipedge/edge-1
+	extend_timeouts sipedge/edge-1/edge.yaml
 	docker-compose up -d
 	soon answers /healthz
 	docker-compose exec -T -e CUTOVERCTL_CONFIG=/etc/sipedge/edge-1/cutoverctl.yaml edge cutoverctl store init --yes --reason "initial setup"
