@@ -16,7 +16,7 @@ const (
 )
 
 // measure requires round to succeed. A failed round is repeated only if the hypervisor withheld more than
-// maxSteal of the CPU time: the edge then runs late and correctly sheds calls, whatever the attack does.
+// maxSteal of the CPU time, because the result then cannot separate the attack from the host.
 func measure(t *testing.T, round func() error) {
 	t.Helper()
 	for n := 1; ; n++ {
