@@ -78,6 +78,7 @@ func TestFifteenPortsInUnderTenClicks(t *testing.T) {
 	anna.shows("15 selected · 51 numbers")
 	anna.shots("orders-selected")
 	anna.click("[data-action=request]")
+	anna.widenFirstRow()
 	anna.judge("batch")
 	anna.press("Request approval of 15 cutovers")
 	anna.shows("15 cutovers waiting for approval.")
@@ -112,6 +113,15 @@ func TestFifteenPortsInUnderTenClicks(t *testing.T) {
 
 	k.exceptionsComeFirst()
 	k.switchNumber()
+}
+
+// widenFirstRow gives a batch preview a long customer name and the longest form of a time, which
+// otherwise appears only at the hours when the two zones have different dates.
+func (b *browser) widenFirstRow() {
+	b.t.Helper()
+	b.until("the preview has a row", `!!document.querySelector(".preview tbody tr")`)
+	evaluate[string](b, `document.querySelector(".preview tbody th a").textContent = "Northwest Suburban Orthopedics and Sports Medicine of Naperville";
+		document.querySelector(".preview tbody td:last-child").textContent = "Wed Dec 30, 10:00 PM MST (Thu 1:00 AM AST)"`)
 }
 
 // exceptionsComeFirst fills the desk to forty orders and puts an armed one in jeopardy.
