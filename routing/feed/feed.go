@@ -85,6 +85,8 @@ type Feed struct {
 	troubles  troubles
 	checked   check
 
+	failbackAt time.Time // when a master in left is accepted again; zero while another one responds
+
 	tallies [Partitions]tally
 	born    time.Time
 	ahead   atomic.Int64 // when, since born, a record was last applied that the streams have not told yet

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 )
@@ -80,6 +81,11 @@ func asksRole(ctx context.Context, src *source, pipe redis.Pipeliner) *redis.Str
 // maxLeft bounds the masters that are remembered as succeeded.
 const maxLeft = 64
 
+// failbackDelay is how long a replaced master is rejected while no other master responds. Sentinel
+// demotes a reachable one sooner than that. One that is still the master afterward was chosen again,
+// and keeps its replication ID because it never was a replica.
+const failbackDelay = 30 * time.Second
+
 // believes says whether the server that answered may be believed.
 func (f *Feed) believes(cmd *redis.StringCmd) error {
 	if cmd == nil {
@@ -94,10 +100,19 @@ func (f *Feed) believes(cmd *redis.StringCmd) error {
 		f.counts.demoted.Add(1)
 		return &RoleError{Address(f.rdb), "slave", r.master}
 	}
-	if slices.Contains(f.left, r.history) {
-		f.counts.demoted.Add(1)
-		return &SucceededError{Address(f.rdb), r.history}
+	if i := slices.Index(f.left, r.history); i >= 0 {
+		now := f.opts.Clock()
+		if f.failbackAt.IsZero() {
+			f.failbackAt = now.Add(failbackDelay)
+		}
+		if now.Before(f.failbackAt) {
+			f.counts.demoted.Add(1)
+			return &SucceededError{Address(f.rdb), r.history}
+		}
+		f.left = slices.Delete(f.left, i, i+1)
+		f.opts.Log.Warn("Redis failed back to its previous master; resuming number sync from it", "redis", Address(f.rdb))
 	}
+	f.failbackAt = time.Time{}
 	if f.history != "" && f.history != r.history {
 		if r.before == f.history {
 			// A replica was promoted in its place. Should that master come back before
