@@ -20,7 +20,7 @@ import (
 
 // ordinary is the seed of every day: Redis dies at the instant of a flip. Others are
 // for long runs, in which what they find can be looked into.
-const ordinary = 8
+const ordinary = 16
 
 // Ten orders of five numbers flip, move, are cancelled and rolled back by two
 // people while 150 calls a second come in and the nemesis goes through its list.
@@ -42,6 +42,11 @@ func haunted(t *testing.T, seed uint64, lasts time.Duration) {
 	longest := min(lasts/4, 30*time.Second)
 	w.load(150, lasts+10*time.Minute, w.mix(longest))
 	d := &desk{w: w, anna: person{w, anna}, bo: person{w, bo}, done: map[string]int{}}
+	befell := map[string]int{}
+	defer func() { // also after a timeout, which the operators' errors explain
+		logCounts(t, "faults", befell)
+		logCounts(t, "commands", d.done)
+	}()
 	ctx, stop := context.WithCancel(t.Context())
 	var shifts sync.WaitGroup
 	defer shifts.Wait()
@@ -51,7 +56,6 @@ func haunted(t *testing.T, seed uint64, lasts time.Duration) {
 	}
 	n := &nemesis{w, d, rand.New(rand.NewPCG(seed, 0))}
 	n.until("something to be agreed on", func() bool { return d.agreed() > 0 })
-	befell := map[string]int{}
 	for end, list := time.Now().Add(lasts), []fault(nil); time.Now().Before(end); {
 		if len(list) == 0 {
 			list = chosen(t)
@@ -71,7 +75,7 @@ func haunted(t *testing.T, seed uint64, lasts time.Duration) {
 	w.hangUp()
 	w.evidenceIn()
 	v := judge.Judge(w.evidence())
-	report(t, d, befell, &v)
+	report(t, &v)
 	for i, x := range v.Violations {
 		if i == 20 {
 			t.Errorf("and %d more", len(v.Violations)-i)
@@ -95,16 +99,19 @@ func chosen(t *testing.T) []fault {
 	return list
 }
 
-func report(t *testing.T, d *desk, befell map[string]int, v *judge.Verdict) {
+func logCounts(t *testing.T, heading string, counts map[string]int) {
 	t.Helper()
-	for _, m := range []struct {
-		what string
-		of   map[string]int
-	}{{"befell", befell}, {"asked for", d.done}, {"delivered to", v.Delivered}, {"refused because of", v.Refused}, {"revisions aborted", v.Aborted}, {"no answer, and that is excused because", v.Excused}} {
-		for _, k := range slices.Sorted(maps.Keys(m.of)) {
-			t.Logf("%s: %d %s", m.what, m.of[k], k)
-		}
+	for _, k := range slices.Sorted(maps.Keys(counts)) {
+		t.Logf("%s: %d %s", heading, counts[k], k)
 	}
+}
+
+func report(t *testing.T, v *judge.Verdict) {
+	t.Helper()
+	logCounts(t, "delivered to", v.Delivered)
+	logCounts(t, "rejected because of", v.Refused)
+	logCounts(t, "revisions aborted", v.Aborted)
+	logCounts(t, "unanswered for an accepted reason", v.Excused)
 	t.Logf("%d calls, %d answered, %d of them ended by a BYE and %d by one whose answer was lost; %d decisions, %d held (the longest %s); %d revisions committed, and %d more missing from the journal after failovers; %d steps happened; porcupine took %d reads and writes",
 		v.Calls, v.Answered, v.Ended, v.Unanswered, v.Decisions, v.Held, v.LongestHold, v.Revisions, v.Lost, v.Turns, v.Checked)
 }

@@ -53,7 +53,7 @@ func TestManyNumbersFlipAtOnce(t *testing.T) {
 	w.evidenceIn()
 	e := w.evidence()
 	v := judge.Judge(e)
-	report(t, &desk{}, nil, &v)
+	report(t, &v)
 	for _, x := range v.Violations {
 		t.Error(x)
 	}

@@ -31,6 +31,7 @@ var faults = []fault{
 	{"redis is restarted", (*nemesis).redisRestarts},
 	{"a failover loses the last write", (*nemesis).failoverLosesWrites},
 	{"the old master freezes and comes back", (*nemesis).zombie},
+	{"Sentinel fails back to the old master", (*nemesis).failback},
 	{"an edge is cut off before arming", func(n *nemesis) { n.cutOff(false, false) }},
 	{"an edge is cut off after arming", func(n *nemesis) { n.cutOff(true, false) }},
 	{"an edge hears nothing back, before T", func(n *nemesis) { n.cutOff(true, true) }},
@@ -122,6 +123,23 @@ func (n *nemesis) zombie() {
 	time.Sleep(time.Duration(n.r.IntN(500)) * time.Millisecond)
 	n.redis[m].Signal(syscall.SIGCONT)
 	n.until("the old master to follow", n.replicated)
+}
+
+// failback freezes the new master just as the old one resumes. Sentinel then elects the old master
+// again without ever having demoted it, so that it keeps its replication ID.
+func (n *nemesis) failback() {
+	defer n.trouble("", false, "redis fails over and back")()
+	m := n.master()
+	n.redis[m].Signal(syscall.SIGSTOP)
+	n.until("the failover", func() bool { return n.master() == 1-m })
+	was := n.desk.agreed()
+	n.until("a change on the new master", func() bool { return n.desk.agreed() > was })
+	time.Sleep(n.soon())
+	n.redis[1-m].Signal(syscall.SIGSTOP)
+	n.redis[m].Signal(syscall.SIGCONT)
+	n.until("the failback", func() bool { return n.master() == m })
+	n.redis[1-m].Signal(syscall.SIGCONT)
+	n.until("the other master to follow", n.replicated)
 }
 
 // cutOff keeps an edge from the store, while calls go on to reach it. half: what
