@@ -21,10 +21,13 @@ func TestSiege(t *testing.T) {
 		return err
 	}
 	measure(t, withoutAttack) // warm up: the first calls allocate memory that the edge keeps
-	measure(t, withoutAttack)
+	disturbed := measure(t, withoutAttack)
 	base := f.edge.RSS()
 	t.Logf("alone: p99 below %d ms, memory %d MiB", alone, base>>20)
 	for _, a := range attacks() {
+		if disturbed && alone > floor { // an inflated baseline must not raise the limit once the host is quiet again
+			disturbed = measure(t, withoutAttack)
+		}
 		t.Run(a.name, func(t *testing.T) {
 			measure(t, func() error { return f.underAttack(t, a, alone, base) })
 		})

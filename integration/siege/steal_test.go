@@ -16,16 +16,17 @@ const (
 )
 
 // measure requires round to succeed. A failed round is repeated only if the hypervisor withheld more than
-// maxSteal of the CPU time, because the result then cannot separate the attack from the host.
-func measure(t *testing.T, round func() error) {
+// maxSteal of the CPU time, because the result then cannot separate the attack from the host. It reports
+// whether the successful round was disturbed in that way.
+func measure(t *testing.T, round func() error) (disturbed bool) {
 	t.Helper()
 	for n := 1; ; n++ {
 		start, before := time.Now(), stolenSeconds(t)
 		err := round()
-		if err == nil {
-			return
-		}
 		steal := (stolenSeconds(t) - before) / time.Since(start).Seconds() / float64(runtime.NumCPU())
+		if err == nil {
+			return steal > maxSteal
+		}
 		if steal <= maxSteal || n == maxRounds {
 			t.Fatalf("round %d, with %.0f%% CPU steal: %v", n, 100*steal, err)
 		}
