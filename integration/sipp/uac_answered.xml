@@ -76,6 +76,8 @@ Content-Length: 0
 
 ]]>
   </send>
+  <!-- The edge sends 100 Trying if the gateway is slow to respond (RFC 4320, section 4.1). -->
+  <recv response="100" optional="true"/>
   <recv response="200"/>
   <Reference variables="contact,routed"/>
 </scenario>
