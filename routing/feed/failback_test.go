@@ -7,7 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/speakops/sipedge/integration/testenv"
+	"github.com/speakops/sipedge/routing"
 )
 
 // A failover is reversed before the old master was ever demoted, so it keeps its replication ID.
@@ -63,4 +66,34 @@ func TestFailbackToTheOldMaster(t *testing.T) {
 	elapsed.Add(int64(failbackDelay))
 	eventually(t, "a write to the old master reaches the table", holds(table, added))
 	eventually(t, "the feed reports no error", func() bool { return f.Stats().Away == nil })
+}
+
+// After two failovers, time spent rejecting one replaced master does not count toward the other.
+func TestFailbackDelayAppliesToEachMaster(t *testing.T) {
+	t.Parallel()
+	now := time.Now()
+	o := brisk
+	o.Clock = func() time.Time { return now }
+	f, err := New(client(t, testenv.NewRedis(t).Addr()), prefix, new(routing.Table), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, step := range []struct {
+		after        time.Duration
+		id, replaced string
+		rejected     bool
+	}{
+		{id: "a"},
+		{id: "b", replaced: "a"},
+		{id: "c", replaced: "b"},
+		{id: "a", rejected: true},
+		{after: failbackDelay, id: "b", replaced: "a", rejected: true},
+		{after: failbackDelay, id: "b", replaced: "a"},
+	} {
+		now = now.Add(step.after)
+		err := f.believes(redis.NewStringResult("master_replid:"+step.id+"\nmaster_replid2:"+step.replaced, nil))
+		if (err != nil) != step.rejected {
+			t.Fatalf("step %d, master %s: got error %v, want rejected = %v", i, step.id, err, step.rejected)
+		}
+	}
 }

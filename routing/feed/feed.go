@@ -85,7 +85,7 @@ type Feed struct {
 	troubles  troubles
 	checked   check
 
-	failbackAt time.Time // when a master in left is accepted again; zero while another one responds
+	failbackAt map[string]time.Time // when each master in left is accepted again; empty while another one responds
 
 	tallies [Partitions]tally
 	born    time.Time
@@ -139,6 +139,8 @@ func New(rdb redis.UniversalClient, prefix string, table *routing.Table, opts Op
 		loaded: make(chan struct{}),
 		lost:   make(map[routing.PublicNumber]struct{}),
 		born:   time.Now(), looking: make(chan struct{}, maxLookups),
+
+		failbackAt: make(map[string]time.Time),
 	}, nil
 }
 

@@ -82,8 +82,9 @@ func asksRole(ctx context.Context, src *source, pipe redis.Pipeliner) *redis.Str
 const maxLeft = 64
 
 // failbackDelay is how long a replaced master is rejected while no other master responds. Sentinel
-// demotes a reachable one sooner than that. One that is still the master afterward was chosen again,
-// and keeps its replication ID because it never was a replica.
+// demotes a reachable one sooner than that. One that is still the master afterward was either elected
+// again, keeping its replication ID because it never was a replica, or is cut off from Sentinel. The edge
+// cannot tell these apart, and rejecting it forever would stop number sync until a restart.
 const failbackDelay = 30 * time.Second
 
 // believes says whether the server that answered may be believed.
@@ -102,17 +103,17 @@ func (f *Feed) believes(cmd *redis.StringCmd) error {
 	}
 	if i := slices.Index(f.left, r.history); i >= 0 {
 		now := f.opts.Clock()
-		if f.failbackAt.IsZero() {
-			f.failbackAt = now.Add(failbackDelay)
+		if f.failbackAt[r.history].IsZero() {
+			f.failbackAt[r.history] = now.Add(failbackDelay)
 		}
-		if now.Before(f.failbackAt) {
+		if now.Before(f.failbackAt[r.history]) {
 			f.counts.demoted.Add(1)
 			return &SucceededError{Address(f.rdb), r.history}
 		}
 		f.left = slices.Delete(f.left, i, i+1)
 		f.opts.Log.Warn("Redis failed back to its previous master; resuming number sync from it", "redis", Address(f.rdb))
 	}
-	f.failbackAt = time.Time{}
+	clear(f.failbackAt)
 	if f.history != "" && f.history != r.history {
 		if r.before == f.history {
 			// A replica was promoted in its place. Should that master come back before
