@@ -78,7 +78,7 @@ func besieged(t *testing.T, f *field) *field {
 		"    - { name: tls, transport: tls, address: \"127.0.0.1:%d\", cert: %s, key: \"file:%s\" }\n    - { name: tcp, ", f.tls, cert, key))
 	f.write(t)
 	f.edge = f.Serve("edge")
-	f.Gateway("legacy-a", "uas_answered", 0, "-r", "1", "-timeout", "600s")
+	f.Gateway("legacy-a", "uas_answered", 0, "-r", "1", "-timeout", "3h") // outlasts every repeated round
 	return f
 }
 
