@@ -110,27 +110,31 @@ func (s *server) used(b *testing.B) time.Duration {
 }
 
 func (s *server) load(b *testing.B, rate int, turn time.Duration) {
+	// This many datagrams fit in a default socket buffer, so a stalled process slows the sender and loses nothing.
+	const window = 64
 	msg, buf := invite(), make([]byte, 2000)
 	before := s.used(b)
+	inFlight := make(chan struct{}, window)
 	done := make(chan int)
+	s.conn.SetReadDeadline(time.Now().Add(turn + 10*time.Second))
 	go func() {
 		n := 0
-		s.conn.SetReadDeadline(time.Now().Add(turn + 100*time.Millisecond))
-		for {
-			if _, err := s.conn.Read(buf); err != nil {
-				done <- n
-				return
+		for range inFlight {
+			if _, err := s.conn.Read(buf); err == nil {
+				n++
 			}
-			n++
 		}
+		done <- n
 	}()
 	sent := 0
 	for start := time.Now(); time.Since(start) < turn; time.Sleep(20 * time.Microsecond) {
-		for due := int(time.Since(start).Seconds() * float64(rate)); sent < due; sent++ {
+		for due := int(time.Since(start).Seconds() * float64(rate)); sent < due && len(inFlight) < window; sent++ {
+			inFlight <- struct{}{}
 			s.conn.Write(msg)
 		}
 	}
-	if n := <-done; n < sent*9/10 {
+	close(inFlight)
+	if n := <-done; n != sent {
 		b.Fatalf("%s echoed %d of %d", s.mode, n, sent)
 	}
 	s.cpu += s.used(b) - before
